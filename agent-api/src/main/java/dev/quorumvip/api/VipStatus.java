@@ -2,7 +2,13 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param seen The MAC addresses that answered this node's last probe for the virtual IP. Empty on the holder.
  * @param lastTransition Null if the holder has never changed.
  * @param transitions The number of times the virtual IP has been assigned.
+ * @param obstacles The reasons against members as the holder. Members that are not listed can hold the virtual IP. Absent
+ *     without a quorum, and from agents before 0.4.0.
  */
 public record VipStatus(
         @Schema(ref = Schema.VIP_NAME) String name,
@@ -32,7 +40,8 @@ public record VipStatus(
         List<SightingStatus> seen,
         @Nullable VipTransition lastTransition,
         @Schema(min = 0) long transitions,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ObstacleStatus> obstacles) {
 
     /**
      * Refuses contradictions.
@@ -44,6 +53,7 @@ public record VipStatus(
         addresses = List.copyOf(addresses);
         unable = List.copyOf(unable);
         seen = List.copyOf(seen);
+        obstacles = obstacles == null ? null : List.copyOf(obstacles);
         if (holder != null && !state.namesHolder()) {
             throw new IllegalArgumentException("a virtual IP in the state " + state + " cannot have a holder");
         }
@@ -54,6 +64,38 @@ public record VipStatus(
         if (holder == null && state == VipState.HELD) {
             throw new IllegalArgumentException("a virtual IP in the state HELD must have a holder");
         }
+    }
+
+    /** As in 0.3.0. */
+    public VipStatus(
+            String name,
+            long revision,
+            List<String> addresses,
+            VipSpec spec,
+            VipState state,
+            @Nullable HolderStatus holder,
+            boolean keptWithoutQuorum,
+            List<InabilityStatus> unable,
+            @Nullable AddressConflictStatus addressConflict,
+            List<SightingStatus> seen,
+            @Nullable VipTransition lastTransition,
+            long transitions,
+            @Nullable StayStatus stay) {
+        this(
+                name,
+                revision,
+                addresses,
+                spec,
+                state,
+                holder,
+                keptWithoutQuorum,
+                unable,
+                addressConflict,
+                seen,
+                lastTransition,
+                transitions,
+                stay,
+                null);
     }
 
     /** As in 0.2.0. */
@@ -106,7 +148,31 @@ public record VipStatus(
                 sightings,
                 lastTransition,
                 transitions,
-                stay);
+                stay,
+                obstacles);
+    }
+
+    /**
+     * The obstacles of each member that has any, by its name, the most fundamental one first.
+     *
+     * @param members needed only if an agent before 0.4.0 has answered
+     */
+    public Map<String, Set<Obstacle>> obstaclesByNode(Collection<MemberStatus> members) {
+        Map<String, Set<Obstacle>> byNode = new TreeMap<>();
+        BiConsumer<String, Obstacle> add =
+                (node, obstacle) -> byNode.computeIfAbsent(node, first -> EnumSet.noneOf(Obstacle.class))
+                        .add(obstacle);
+        if (obstacles == null) {
+            unable.forEach(each -> add.accept(each.node(), Obstacle.named(each.reason())));
+            members.forEach(member ->
+                    OlderAgentObstacles.of(member, spec).forEach(obstacle -> add.accept(member.name(), obstacle)));
+        } else {
+            for (ObstacleStatus each : obstacles) {
+                Obstacle obstacle = Obstacle.named(each.reason());
+                each.nodes().forEach(node -> add.accept(node, obstacle));
+            }
+        }
+        return byNode;
     }
 
     /** Whether it was deleted, and its holder has not released it yet: that one is named no more. */

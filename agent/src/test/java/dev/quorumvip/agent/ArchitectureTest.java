@@ -89,6 +89,7 @@ class ArchitectureTest {
             "ReachMonitor",
             "ReleaseProposer",
             "RenewalPace",
+            "Reporter",
             "SegmentMonitor",
             "SessionClient",
             "StrayWatch",

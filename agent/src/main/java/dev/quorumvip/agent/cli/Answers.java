@@ -51,7 +51,8 @@ final class Answers {
         TextTable wanted = new TextTable().row("FIELD", "VALUE");
         agent.texts(body, "spec").forEach(wanted::row);
         VipStatus vip = agent.read(body, VipStatus.class);
-        return VipText.of(List.of(vip), vip.confirmed(), now) + "\n\n" + wanted;
+        return VipText.of(List.of(vip), vip.confirmed(), now)
+                + VipText.obstacles(vip).map(table -> "\n\n" + table).orElse("") + "\n\n" + wanted;
     }
 
     static String members(AgentClient agent) throws AgentCallException {
@@ -95,8 +96,7 @@ final class Answers {
         return failure.problem()
                 .filter(problem -> problem.errors() == null && problem.field() != null)
                 .filter(problem -> FILLED_IN.contains(problem.field())
-                        || (NAME_THE_FIELD.contains(problem.reason())
-                                && !isNested(failure.field().orElseThrow())))
+                        || (NAME_THE_FIELD.contains(problem.reason()) && !isNested(String.valueOf(problem.field()))))
                 .map(Problem::detail)
                 .orElse(String.valueOf(failure.getMessage()));
     }

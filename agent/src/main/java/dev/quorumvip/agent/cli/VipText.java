@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.status.VipFindings;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.HolderStatus;
+import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.SightingStatus;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
@@ -89,6 +90,15 @@ final class VipText {
                         seen.verdict(),
                         Ago.text(seen.since(), now));
             }
+        }
+        return table.ifFilled();
+    }
+
+    /** What speaks against members as the holder, in the agent's words. */
+    static Optional<String> obstacles(VipStatus vip) {
+        TextTable table = new TextTable().row("OBSTACLE", "MEMBERS");
+        for (ObstacleStatus obstacle : Objects.requireNonNullElse(vip.obstacles(), List.<ObstacleStatus>of())) {
+            table.row(obstacle.reason(), String.join(", ", obstacle.nodes()) + " " + obstacle.text());
         }
         return table.ifFilled();
     }

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipConflict;
+import dev.quorumvip.agent.quorum.nodes.ReportKind;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,8 +36,6 @@ import java.util.function.Predicate;
  * it. Times are clock readings in nanoseconds.
  */
 public final class ConflictBook {
-    /** Nodes repeat their reports every ten seconds, and some datagrams may be lost. */
-    public static final Duration FORGOTTEN = Duration.ofSeconds(35);
 
     /** A machine that changes its MAC address all the time must not fill the log. */
     public static final Duration CHANGE_INTERVAL = Duration.ofMinutes(1);
@@ -90,7 +89,7 @@ public final class ConflictBook {
         told.keySet().retainAll(state.vips().keySet());
         changed.keySet().retainAll(state.vips().keySet());
         ended.keySet().retainAll(state.vips().keySet());
-        told.values().forEach(byNode -> byNode.values().removeIf(t -> now - t.atNanos > FORGOTTEN.toNanos()));
+        told.values().forEach(byNode -> byNode.values().removeIf(t -> now - t.atNanos > ReportKind.LIFETIME.toNanos()));
         told.values().removeIf(Map::isEmpty);
         List<Command> commands = new ArrayList<>();
         for (Vip vip : state.vips().values()) {
@@ -131,7 +130,7 @@ public final class ConflictBook {
     private boolean isOver(Vip vip, VipConflict conflict, long now) {
         return conflict.kind() == ConflictKind.BEFORE_CLAIM
                 ? isClaimed(vip, conflict.address())
-                : hasEnded(vip, conflict) || now - leadingSince > FORGOTTEN.toNanos();
+                : hasEnded(vip, conflict) || now - leadingSince > ReportKind.LIFETIME.toNanos();
     }
 
     private boolean hasEnded(Vip vip, VipConflict conflict) {

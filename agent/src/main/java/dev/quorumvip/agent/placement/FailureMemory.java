@@ -8,7 +8,6 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
-import dev.quorumvip.agent.placement.Eligibility.Trust;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,7 +32,7 @@ import java.util.Optional;
  * <p>Every node fills its own from the log, not only the leader, so that a new leader knows the same as the former one.
  * Times are readings of the monotonic clock, in nanoseconds.
  */
-public final class FailureMemory {
+final class FailureMemory {
     /** The shortest pause. Without one, a VIP that no node can hold would move as fast as the log allows. */
     static final Duration SHORTEST = Duration.ofSeconds(1);
 
@@ -55,6 +54,15 @@ public final class FailureMemory {
 
     /** @param count in a row, this one included */
     private record Meeting(DefinitionNumber definition, int count, long atNanos) {}
+
+    /** How reliably a node has held a VIP before. */
+    enum Trust {
+        FULL,
+        /** The node has lost the VIP several times recently. Others are preferred, and it takes the VIP from none of them. */
+        LITTLE,
+        /** The node has just failed to hold the VIP. It does not get it, even if there is no other node. */
+        NONE
+    }
 
     private record Pair(String vip, NodeId node) {}
 
@@ -101,7 +109,7 @@ public final class FailureMemory {
     }
 
     /** How much {@code node} can be trusted to hold {@code vip}. */
-    public Trust trust(NodeId node, Vip vip, long nowNanos) {
+    Trust trust(NodeId node, Vip vip, long nowNanos) {
         if (endedAssignments(vip) > seen.getOrDefault(vip.name(), 0L)) {
             // The planner may ask about a state that is not applied yet. Assignments that end in it count already.
             boolean failedJustNow = ending(vip)
@@ -119,7 +127,7 @@ public final class FailureMemory {
     }
 
     /** Why {@code node} does not get {@code vip} for now: how it failed to hold it. Empty if it may get it. */
-    public Optional<TransitionReason> passedOverFor(NodeId node, Vip vip, long nowNanos) {
+    Optional<TransitionReason> passedOverFor(NodeId node, Vip vip, long nowNanos) {
         return failure(node, vip)
                 .filter(failure -> trust(failure, vip, nowNanos) == Trust.NONE)
                 .map(Failure::because);

@@ -8,16 +8,15 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
 import dev.quorumvip.agent.quorum.membership.LinkLosses;
 import dev.quorumvip.agent.quorum.membership.MembershipController;
-import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.membership.SessionAges;
 import dev.quorumvip.agent.quorum.membership.SessionExpiry;
 import dev.quorumvip.agent.quorum.membership.SuccessorChooser;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.Outbox;
@@ -64,8 +63,9 @@ public final class LeaderController implements SessionExpiry.Listener {
     private final InstantSource wallClock;
     private final Consensus consensus;
     private final LeaseVoter ownVoter;
-    private final PeerView peers;
+    private final NodeTable peers;
     private final Duration liveSpan;
+    private final Duration eligibleSpan;
     private final PlacementInputs inputs;
     private final ConflictBook conflicts;
     private final FeatureLevels levels;
@@ -99,8 +99,7 @@ public final class LeaderController implements SessionExpiry.Listener {
             Outbox outbox,
             Consensus consensus,
             LeaseVoter ownVoter,
-            PeerView peers,
-            PeerEligibility abilities,
+            NodeTable peers,
             Duration liveSpan,
             Duration eligibleSpan,
             VoterRules voterRules,
@@ -115,17 +114,17 @@ public final class LeaderController implements SessionExpiry.Listener {
         this.ownVoter = ownVoter;
         this.peers = peers;
         this.liveSpan = liveSpan;
+        this.eligibleSpan = eligibleSpan;
         this.levels = new FeatureLevels(self, loop, outbox, consensus, peers, liveSpan, downgradeWindow, restarted);
         this.losses = new LinkLosses(node -> peers.heardWithin(node, liveSpan, loop.now()));
-        this.inputs =
-                new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures, losses);
+        this.inputs = new PlacementInputs(peers, ages, levels, failures, losses);
         this.successors = new SuccessorChooser(peers, ages, losses, eligibleSpan);
         this.expiry = new SessionExpiry(self, loop, outbox, ownVoter, ages, liveSpan, this);
         this.membership = new MembershipController(
                 self, loop, outbox, consensus, peers, ownVoter, levels, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
-        this.timings = new TimingRecorder(
-                self, loop, consensus, new SignsOfLife(peers, abilities.segments()), () -> proposing || expiry.busy());
+        this.timings =
+                new TimingRecorder(self, loop, consensus, new SignsOfLife(peers), () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
                 loop,
                 consensus,
@@ -149,9 +148,9 @@ public final class LeaderController implements SessionExpiry.Listener {
         return timings;
     }
 
-    /** Which nodes have failed to hold which VIPs, as every node knows it from the log. */
-    public FailureMemory failures() {
-        return failures;
+    /** Which members can hold which VIPs, for the status of any voter. A node heard within {@code span} is alive. */
+    public Eligibility eligibility(ClusterState state, Duration span, long now) {
+        return inputs.at(state, node -> peers.recent(node, span, now), now);
     }
 
     /** Remembers what this class needs from the log. Call it on every node, not only on the leader. */
@@ -159,6 +158,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         lastEntryAt = loop.now();
         ages.observe(state, loop.now());
         failures.observe(state, loop.now());
+        inputs.observe(state, loop.now());
         losses.retain(state.members().keySet(), state::isVoter);
         timings.observe(state, leading);
     }
@@ -457,7 +457,8 @@ public final class LeaderController implements SessionExpiry.Listener {
         for (Command command : commands) {
             after = after.apply(command).state();
         }
-        commands.addAll(PlacementPlanner.plan(after, inputs.at(after, now)));
+        Eligibility eligibility = inputs.at(after, node -> peers.within(node, eligibleSpan, now), now);
+        commands.addAll(PlacementPlanner.plan(after, eligibility, self, wallClock.millis()));
         commands.addAll(conflicts.commands(after, now, wallClock.millis()));
         if (commands.isEmpty()) {
             return;

@@ -18,7 +18,10 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
+import dev.quorumvip.agent.quorum.nodes.ReportKind;
+import dev.quorumvip.agent.quorum.nodes.Reporter;
 import dev.quorumvip.agent.quorum.session.SessionClient;
+import dev.quorumvip.api.Finding;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +44,7 @@ public final class MemberMessenger {
     private final LeaderController leader;
     private final Supplier<FeatureLevel> level;
     private final Consumer<Message.InCluster> toSelf;
+    private final Reporter reporter;
     /**
      * Voters that have asked for the feature level. Agents of 0.1.0 never ask, and cannot read all newer
      * messages.
@@ -61,6 +65,11 @@ public final class MemberMessenger {
         this.level = level;
         this.toSelf = toSelf;
         this.self = parts.self();
+        this.reporter = new Reporter(parts.loop());
+    }
+
+    public Reporter reporter() {
+        return reporter;
     }
 
     public void askedForLevel(NodeId voter) {
@@ -76,8 +85,11 @@ public final class MemberMessenger {
     }
 
     public void tellAbilities(long sequence, long upTo, List<Inability> inabilities) {
-        inSession(open -> MessagePages.abilities(clusterId, open, sequence, upTo, inabilities)
-                .forEach(said -> toVoters(said, voter -> true)));
+        report(
+                ReportKind.ABILITIES,
+                sequence,
+                voter -> true,
+                open -> MessagePages.abilities(clusterId, open, sequence, upTo, inabilities));
     }
 
     /** Says something about this node's session, if it has one. */
@@ -165,16 +177,42 @@ public final class MemberMessenger {
     }
 
     public void tellSegments(List<SegmentReach> segments) {
-        inSession(open ->
-                MessagePages.segments(clusterId, open, segments).forEach(said -> toVoters(said, voter -> true)));
+        report(
+                ReportKind.SEGMENTS,
+                segments,
+                voter -> true,
+                open -> segments.isEmpty() ? List.of() : MessagePages.segments(clusterId, open, segments));
     }
 
-    public void tellFindings(Function<SessionId, List<Message.Findings>> due) {
-        inSession(open -> due.apply(open).forEach(said -> toVoters(said, voter -> true)));
+    public void tellFindings(List<Finding> findings) {
+        if (level.get().covers(FeatureLevel.THIRD)) {
+            report(
+                    ReportKind.FINDINGS,
+                    findings,
+                    voter -> true,
+                    open -> MessagePages.findings(clusterId, open, findings));
+        }
     }
 
     public void tellVoters(List<Stray> strays) {
-        inSession(open -> MessagePages.strays(clusterId, open, strays)
-                .forEach(said -> toVoters(said, voter -> voter.equals(self) || laterVoters.contains(voter))));
+        report(
+                ReportKind.STRAYS,
+                strays,
+                laterVoters::contains,
+                open -> strays.isEmpty() ? List.of() : MessagePages.strays(clusterId, open, strays));
+    }
+
+    /** It needs no session, because a blocked port may keep this node from opening one. */
+    public void tellPorts(Message.Unreachable ports, Predicate<NodeId> readers) {
+        reporter.report(ReportKind.PORTS, ports, () -> toVoters(ports, readers));
+    }
+
+    private void report(
+            ReportKind kind,
+            Object content,
+            Predicate<NodeId> readers,
+            Function<SessionId, List<? extends Message.InCluster>> pages) {
+        reporter.report(
+                kind, content, () -> inSession(open -> pages.apply(open).forEach(page -> toVoters(page, readers))));
     }
 }

@@ -2,119 +2,155 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
-import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
-import dev.quorumvip.agent.model.protocol.Message.Reach;
+import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
 import dev.quorumvip.agent.quorum.membership.LinkLosses;
-import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.membership.SessionAges;
+import dev.quorumvip.agent.quorum.nodes.AbilityReport;
+import dev.quorumvip.agent.quorum.nodes.LastRenewal;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
+import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
-/** Collects what the placement of VIPs needs to know besides the log. */
+/** Derives the {@link Eligibility} of the members from the node table and the recent log. */
 final class PlacementInputs {
-    /** A node that has just started reports its segments within this time, if it watches any. */
-    private static final Duration FIRST_SEGMENT_REPORT = Duration.ofSeconds(3);
-
-    private final NodeId self;
-    private final PeerView peers;
-    private final PeerEligibility abilities;
+    private final NodeTable table;
     private final SessionAges ages;
     private final FeatureLevels levels;
-    private final Duration eligibleSpan;
-    private final InstantSource wallClock;
     private final FailureMemory failures;
     private final LinkLosses losses;
-    private final Map<NodeId, Long> eligibleSince = new HashMap<>();
+
+    /** When the newest definitions were applied, by the first number of each log entry. */
+    private final NavigableMap<Long, Long> definedAt = new TreeMap<>();
+
+    private long lastDefinition;
 
     PlacementInputs(
-            NodeId self,
-            PeerView peers,
-            PeerEligibility abilities,
-            SessionAges ages,
-            FeatureLevels levels,
-            Duration eligibleSpan,
-            InstantSource wallClock,
-            FailureMemory failures,
-            LinkLosses losses) {
-        this.self = self;
-        this.peers = peers;
-        this.abilities = abilities;
+            NodeTable table, SessionAges ages, FeatureLevels levels, FailureMemory failures, LinkLosses losses) {
+        this.table = table;
         this.ages = ages;
         this.levels = levels;
-        this.eligibleSpan = eligibleSpan;
-        this.wallClock = wallClock;
         this.failures = failures;
         this.losses = losses;
     }
 
-    /** The current view. */
-    Eligibility at(ClusterState state, long now) {
-        Set<NodeId> eligible = peers.eligible(eligibleSpan, now);
-        eligible.removeAll(levels.tooOld(state));
-        eligibleSince.keySet().retainAll(eligible);
-        eligible.forEach(node -> eligibleSince.putIfAbsent(node, now));
-        return new Eligibility(eligible, self, wallClock.millis(), new DoubtsAt(state, now));
+    /** Call it after each log entry. */
+    void observe(ClusterState state, long now) {
+        definedAt.values().removeIf(at -> now - at >= PlacementPlanner.FIRST_REPORTS.toNanos());
+        if (state.lastDefinition() > lastDefinition) {
+            definedAt.put(lastDefinition + 1, now);
+            lastDefinition = state.lastDefinition();
+        }
+    }
+
+    /** @param alive a node's last renewal, unless that is too old */
+    Eligibility at(ClusterState state, Function<NodeId, Optional<LastRenewal>> alive, long now) {
+        return new Snapshot(state, alive, now);
     }
 
     /** Whether the holder has reported that the VIP is on its interface. */
     boolean arrived(Vip vip) {
         return vip.assignment()
-                .filter(a -> peers.of(a.session().node())
-                        .flatMap(heard -> heard.holding(a.grant()))
-                        .isPresent())
+                .flatMap(a -> table.of(a.session().node()).flatMap(last -> last.holding(a.grant())))
                 .isPresent();
     }
 
-    private static Eligibility.Ability ability(InabilityReason why) {
-        return switch (why) {
-            case UNCHECKED -> Eligibility.Ability.UNKNOWN;
-            case UNHEALTHY -> Eligibility.Ability.UNABLE;
-            case NO_BGP_SESSION, NO_PROVIDER, SUBNET_ELSEWHERE -> Eligibility.Ability.UNADVERTISED;
-            case PROVIDER_FAILING -> Eligibility.Ability.DOUBTFUL;
-            case OTHER_TIMING -> Eligibility.Ability.UNSUITED;
-            case NO_INTERFACE -> Eligibility.Ability.NOWHERE;
-            case LOWERED -> Eligibility.Ability.ABLE;
+    private static Optional<Obstacle> obstacle(Inability inability) {
+        return switch (inability.reason()) {
+            case UNCHECKED -> Optional.of(Obstacle.UNCHECKED);
+            case UNHEALTHY -> Optional.of(Obstacle.UNHEALTHY);
+            case OTHER_TIMING -> Optional.of(Obstacle.OTHER_TIMING);
+            case NO_INTERFACE -> Optional.of(Obstacle.NO_INTERFACE);
+            case NO_BGP_SESSION -> Optional.of(Obstacle.NO_BGP_SESSION);
+            case NO_PROVIDER -> Optional.of(Obstacle.NO_PROVIDER);
+            case PROVIDER_FAILING -> Optional.of(Obstacle.PROVIDER_FAILING);
+            case SUBNET_ELSEWHERE -> Optional.of(Obstacle.SUBNET_ELSEWHERE);
+            case LOWERED -> Optional.empty();
         };
     }
 
-    private final class DoubtsAt implements Eligibility.Doubts {
+    private static Obstacle obstacle(TransitionReason failure) {
+        return switch (failure) {
+            case BIND_FAILED -> Obstacle.BIND_FAILED;
+            case ADVERTISE_FAILED -> Obstacle.ADVERTISE_FAILED;
+            case INTERFACE_LOST -> Obstacle.NO_INTERFACE;
+            case UNHEALTHY -> Obstacle.UNHEALTHY;
+            default -> Obstacle.BACKING_OFF;
+        };
+    }
+
+    private final class Snapshot implements Eligibility {
         private final ClusterState state;
+        private final Function<NodeId, Optional<LastRenewal>> alive;
+        private final Set<NodeId> tooOld;
         private final long now;
 
-        private DoubtsAt(ClusterState state, long now) {
+        private Snapshot(ClusterState state, Function<NodeId, Optional<LastRenewal>> alive, long now) {
             this.state = state;
+            this.alive = alive;
+            this.tooOld = levels.tooOld(state);
             this.now = now;
         }
 
         @Override
-        public Eligibility.Ability ability(NodeId node, Vip vip) {
+        public Optional<Obstacle> ofNode(NodeId node) {
+            Optional<LastRenewal> last = alive.apply(node);
+            if (last.isEmpty()) {
+                return Optional.of(Obstacle.NOT_LIVE);
+            } else if (!last.get().eligible()) {
+                return Optional.of(Obstacle.NOT_READY);
+            }
+            return tooOld.contains(node) ? Optional.of(Obstacle.OLDER_RELEASE) : Optional.empty();
+        }
+
+        @Override
+        public Optional<Obstacle> reported(NodeId node, Vip vip) {
             if (!vip.definition().needsEligibility()) {
-                return Eligibility.Ability.ABLE;
+                return Optional.empty();
             }
-            if (!abilities.spokeOf(node, vip.number())) {
-                return Eligibility.Ability.UNKNOWN;
+            Optional<AbilityReport> report = table.abilities(node, now).filter(known -> known.covers(vip.number()));
+            return report.isEmpty()
+                    ? Optional.of(Obstacle.UNREPORTED)
+                    : report.get().inability(vip.number()).flatMap(PlacementInputs::obstacle);
+        }
+
+        /** The cause matters only while no other node has the VIP. */
+        @Override
+        public Optional<Obstacle> recentFailure(NodeId node, Vip vip) {
+            if (failures.trust(node, vip, now) != FailureMemory.Trust.NONE) {
+                return Optional.empty();
             }
-            return abilities
-                    .inability(node, vip.number())
-                    .map(PlacementInputs::ability)
-                    .orElse(Eligibility.Ability.ABLE);
+            return Optional.of(failures.passedOverFor(node, vip, now)
+                    .filter(cause -> vip.assignment().isEmpty())
+                    .map(PlacementInputs::obstacle)
+                    .orElse(Obstacle.BACKING_OFF));
+        }
+
+        @Override
+        public SegmentState reach(NodeId node, Vip vip) {
+            return SegmentState.of(node, vip, state, table, now);
         }
 
         @Override
         public int loweredBy(NodeId node, Vip vip) {
-            return abilities.loweredBy(node, vip.number());
+            return table.abilities(node, now)
+                    .flatMap(report -> report.inability(vip.number()))
+                    .map(Inability::loweredBy)
+                    .orElse(0);
         }
 
         @Override
-        public Eligibility.Trust trust(NodeId node, Vip vip) {
-            return failures.trust(node, vip, now);
+        public boolean isTrusted(NodeId node, Vip vip) {
+            return failures.trust(node, vip, now) == FailureMemory.Trust.FULL;
         }
 
         @Override
@@ -123,13 +159,20 @@ final class PlacementInputs {
         }
 
         @Override
-        public Reach reach(NodeId node, Vip vip) {
-            return abilities.segments().reach(node, vip, state, unreported(node), now);
+        public Duration eligibleFor(NodeId node, Vip vip) {
+            long asANode = now - table.of(node).map(LastRenewal::sinceNanos).orElse(now);
+            long forThis = table.abilities(node, now)
+                    .flatMap(report -> report.ableSince(vip.number()))
+                    .map(since -> now - since)
+                    .orElse(asANode);
+            return Duration.ofNanos(Math.min(asANode, forThis));
         }
 
-        private Reach unreported(NodeId node) {
-            boolean started = now - eligibleSince.getOrDefault(node, now) < FIRST_SEGMENT_REPORT.toNanos();
-            return started ? Reach.UNSURE : Reach.CONNECTED;
+        @Override
+        public boolean isNew(Vip vip) {
+            Map.Entry<Long, Long> entry = definedAt.floorEntry(vip.number().value());
+            return vip.number().value() > lastDefinition
+                    || (entry != null && now - entry.getValue() < PlacementPlanner.FIRST_REPORTS.toNanos());
         }
 
         @Override
@@ -140,16 +183,6 @@ final class PlacementInputs {
         @Override
         public boolean arrived(Vip vip) {
             return PlacementInputs.this.arrived(vip);
-        }
-
-        @Override
-        public Duration eligibleFor(NodeId node, Vip vip) {
-            long asANode = now - eligibleSince.getOrDefault(node, now);
-            long forThis = abilities
-                    .ableSince(node, vip.number())
-                    .map(since -> now - since)
-                    .orElse(asANode);
-            return Duration.ofNanos(Math.min(asANode, forThis));
         }
     }
 }

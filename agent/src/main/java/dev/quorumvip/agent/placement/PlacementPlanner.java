@@ -5,7 +5,6 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
-import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -13,14 +12,15 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.Eligibility.Ability;
-import dev.quorumvip.agent.placement.Eligibility.Trust;
+import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,8 +30,7 @@ import java.util.function.Predicate;
  * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them. If such a VIP
  * has to stay, it records why.
  *
- * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
- * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
+ * <p>A candidate is a member that no obstacle excludes ({@link Eligibility}). Candidates are preferred in this
  * order: those that are not cut off from the VIP's segment; the one that a user asked for; those whose provider
  * program works; those that neither lose many datagrams nor have lost the VIP several times
  * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
@@ -51,27 +50,37 @@ public final class PlacementPlanner {
     static final Duration SETTLED_IN = Duration.ofSeconds(10);
 
     /**
-     * How long the first node that can serve a new VIP waits for the first checks of nodes with a higher priority. Nodes end
-     * them one after the other, mostly within an interval of the checks, and a VIP without preemption stays where it is.
+     * How long a new definition waits for a better node that has not reported yet. Nodes learn of it and finish their checks one
+     * after the other, and a VIP without preemption stays where it is first placed.
      */
-    static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
+    static final Duration FIRST_REPORTS = Duration.ofSeconds(2);
+
+    private static final Set<Obstacle> NOT_KNOWN_YET = Set.of(Obstacle.UNREPORTED, Obstacle.UNCHECKED);
 
     private final ClusterState state;
-    private final Eligibility outlook;
+    private final Eligibility eligibility;
+    private final NodeId leader;
+    private final long wallMillis;
     private final Map<NodeId, Long> load = new TreeMap<>();
     private final List<Command> commands = new ArrayList<>();
     private int draining;
     private int rebalancing;
     private boolean uneven;
 
-    private PlacementPlanner(ClusterState state, Eligibility outlook) {
+    private PlacementPlanner(ClusterState state, Eligibility eligibility, NodeId leader, long wallMillis) {
         this.state = state;
-        this.outlook = outlook;
+        this.eligibility = eligibility;
+        this.leader = leader;
+        this.wallMillis = wallMillis;
     }
 
-    /** Returns the commands to propose; empty if there is nothing to change. */
-    public static List<Command> plan(ClusterState state, Eligibility outlook) {
-        return new PlacementPlanner(state, outlook).plan();
+    /**
+     * Returns the commands to propose; empty if there is nothing to change.
+     *
+     * @param wallMillis wall-clock time, which assignments contain for display only
+     */
+    public static List<Command> plan(ClusterState state, Eligibility eligibility, NodeId leader, long wallMillis) {
+        return new PlacementPlanner(state, eligibility, leader, wallMillis).plan();
     }
 
     private List<Command> plan() {
@@ -79,10 +88,7 @@ public final class PlacementPlanner {
             return List.of();
         }
         for (Member member : state.members().values()) {
-            if (!member.leaving()
-                    && !member.drained()
-                    && member.open()
-                    && outlook.eligible().contains(member.id())) {
+            if (eligibility.obstacles(member).isEmpty()) {
                 load.put(member.id(), 0L);
             }
         }
@@ -119,7 +125,7 @@ public final class PlacementPlanner {
         Optional<Member> holder = node.isPresent() ? state.member(node.get()) : Optional.empty();
         return holder.isPresent()
                 && isContent(vip, holder.get())
-                && outlook.doubts().loweredBy(node.get(), vip) == 0
+                && eligibility.loweredBy(node.get(), vip) == 0
                 && vip.assignment().orElseThrow().stay().isEmpty();
     }
 
@@ -160,7 +166,7 @@ public final class PlacementPlanner {
         boolean moved = vip.lastTransition()
                 .filter(last -> last.reason() == TransitionReason.REBALANCED)
                 .isPresent();
-        return moved && !outlook.doubts().arrived(vip);
+        return moved && !eligibility.arrived(vip);
     }
 
     private void keepOrRevoke(Vip vip, Assignment assignment) {
@@ -191,21 +197,19 @@ public final class PlacementPlanner {
                     ? Optional.empty()
                     : Optional.of(new Stay(problem.get(), paused ? Stay.Reason.PAUSED : Stay.Reason.NO_SUCCESSOR));
         }
-        return outlook.doubts().loweredBy(holder.id(), vip) == 0
+        return eligibility.loweredBy(holder.id(), vip) == 0
                 ? Optional.empty()
                 : Optional.of(new Stay(
                         TransitionReason.UNHEALTHY, paused ? Stay.Reason.PAUSED : whyNotPreempted(vip, holder)));
     }
 
     private Optional<TransitionReason> problem(Vip vip, Member holder) {
-        Ability ability = outlook.doubts().ability(holder.id(), vip);
-        if (ability == Ability.UNABLE) {
-            return Optional.of(TransitionReason.UNHEALTHY);
-        } else if (ability == Ability.UNADVERTISED) {
-            return Optional.of(TransitionReason.ADVERTISE_FAILED);
-        } else if (reach(holder.id(), vip) == Reach.CUT_OFF) {
+        Optional<TransitionReason> failure = failure(holder.id(), vip);
+        if (failure.isPresent()) {
+            return failure;
+        } else if (reach(holder.id(), vip) == SegmentState.CUT_OFF) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
-        } else if (ability == Ability.UNSUITED || !isSelected(vip, holder.id())) {
+        } else if (!isAllowed(vip, holder)) {
             return Optional.of(TransitionReason.NOT_SELECTED);
         } else if (holder.drained()) {
             return Optional.of(TransitionReason.DRAINED);
@@ -227,11 +231,11 @@ public final class PlacementPlanner {
 
     /** The candidates to which a VIP could move from its holder. A doubtful one is better only than a holder that has failed. */
     private SortedSet<NodeId> successors(Vip vip, Member holder) {
-        Ability ability = outlook.doubts().ability(holder.id(), vip);
-        boolean failed = ability == Ability.UNABLE || ability == Ability.UNADVERTISED;
+        boolean failed = failure(holder.id(), vip).isPresent();
         SortedSet<NodeId> others = candidates(vip);
-        others.removeIf(node ->
-                node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF || (!failed && isDoubtful(node, vip)));
+        others.removeIf(node -> node.equals(holder.id())
+                || reach(node, vip) == SegmentState.CUT_OFF
+                || (!failed && isDoubtful(node, vip)));
         return others;
     }
 
@@ -246,38 +250,34 @@ public final class PlacementPlanner {
         if (vip.target().filter(node -> others.contains(node)).isPresent()) {
             return Optional.of(TransitionReason.MOVED);
         }
-        if (!vip.definition().selects(holder.name(), holder.labels())) {
+        if (!isAllowed(vip, holder)) {
             return Optional.of(TransitionReason.NOT_SELECTED);
         }
-        Ability ability = outlook.doubts().ability(holder.id(), vip);
-        if (ability == Ability.UNSUITED) {
-            return Optional.of(TransitionReason.NOT_SELECTED);
-        }
-        if (ability == Ability.UNABLE || ability == Ability.UNADVERTISED) {
+        Optional<TransitionReason> failure = failure(holder.id(), vip);
+        if (failure.isPresent()) {
             boolean stays = others.isEmpty() && vip.definition().ifNoneHealthy() == NoneHealthyPolicy.STAY;
-            TransitionReason why =
-                    ability == Ability.UNABLE ? TransitionReason.UNHEALTHY : TransitionReason.ADVERTISE_FAILED;
-            return stays ? Optional.empty() : Optional.of(why);
+            return stays ? Optional.empty() : failure;
         }
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        if (reach(holder.id(), vip) == Reach.CUT_OFF && others.stream().anyMatch(node -> isConnected(node, vip))) {
+        if (reach(holder.id(), vip) == SegmentState.CUT_OFF
+                && others.stream().anyMatch(node -> isConnected(node, vip))) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
-        if (ability == Ability.DOUBTFUL && others.stream().anyMatch(node -> isReliable(node, vip))) {
+        if (isDoubtful(holder.id(), vip) && others.stream().anyMatch(node -> isReliable(node, vip))) {
             return Optional.of(TransitionReason.ADVERTISE_FAILED);
         }
         if (holder.drained()) {
             return draining++ < DRAINED_TOGETHER ? Optional.of(TransitionReason.DRAINED) : Optional.empty();
         }
-        if (outlook.doubts().isLossy(holder.id()) && others.stream().anyMatch(node -> isReliable(node, vip))) {
+        if (eligibility.isLossy(holder.id()) && others.stream().anyMatch(node -> isReliable(node, vip))) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
         if (isPreempted(vip, holder, others)) {
             // A node that fails health checks has to wait longer each time, whatever the reason for which the VIP
             // leaves it.
-            boolean failed = outlook.doubts().loweredBy(holder.id(), vip) > 0;
+            boolean failed = eligibility.loweredBy(holder.id(), vip) > 0;
             return Optional.of(failed ? TransitionReason.UNHEALTHY : TransitionReason.PREEMPTED);
         }
         return isTooMany(vip, holder, others) ? Optional.of(TransitionReason.REBALANCED) : Optional.empty();
@@ -288,20 +288,17 @@ public final class PlacementPlanner {
      * at them.
      */
     private boolean isContent(Vip vip, Member holder) {
-        Ability ability = outlook.doubts().ability(holder.id(), vip);
         return vip.target().isEmpty()
                 && !holder.leaving()
                 && !holder.drained()
-                && !outlook.doubts().isLossy(holder.id())
-                && reach(holder.id(), vip) != Reach.CUT_OFF
+                && !eligibility.isLossy(holder.id())
+                && reach(holder.id(), vip) != SegmentState.CUT_OFF
                 && state.rebalancing() == 0
                 && state.keptEven() == 0
                 && vip.definition().preemption() instanceof Preemption.Never
-                && vip.definition().selects(holder.name(), holder.labels())
-                && ability != Ability.DOUBTFUL
-                && ability != Ability.UNABLE
-                && ability != Ability.UNADVERTISED
-                && ability != Ability.UNSUITED;
+                && isAllowed(vip, holder)
+                && !isDoubtful(holder.id(), vip)
+                && failure(holder.id(), vip).isEmpty();
     }
 
     private boolean isPreempted(Vip vip, Member holder, SortedSet<NodeId> others) {
@@ -312,7 +309,7 @@ public final class PlacementPlanner {
                     case Preemption.Never never -> false;
                     case Preemption.Always always -> true;
                     case Preemption.After(var delay) ->
-                        outlook.doubts().eligibleFor(node, vip).compareTo(delay) >= 0;
+                        eligibility.eligibleFor(node, vip).compareTo(delay) >= 0;
                 });
     }
 
@@ -326,7 +323,7 @@ public final class PlacementPlanner {
                 .filter(node -> priority(vip, node) >= priority(vip, holder.id()))
                 .filter(node -> isReliable(node, vip))
                 .filter(node -> state.rebalancing() > 0
-                        || outlook.doubts().eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0)
+                        || eligibility.eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0)
                 .min(Comparator.comparing(this::load));
         if (fewest.isEmpty() || load(holder.id()) - load(fewest.get()) < 2) {
             return false;
@@ -351,9 +348,11 @@ public final class PlacementPlanner {
         // The former holder may have stopped being eligible without the leader knowing it yet.
         Comparator<NodeId> notTakenAway =
                 first(node -> !(takenAway && former.filter(node::equals).isPresent()));
-        Comparator<NodeId> notCutOff = first(node -> reach(node, vip) != Reach.CUT_OFF);
-        // Nodes begin to watch the segment of a new VIP one after the other, which says nothing against the last.
-        Comparator<NodeId> connected = first(node -> former.isEmpty() || isConnected(node, vip));
+        Comparator<NodeId> notCutOff = first(node -> reach(node, vip) != SegmentState.CUT_OFF);
+        // Nodes begin to watch the segment of a new definition one after the other, which says nothing against the
+        // last.
+        boolean redefined = reason(vip) == TransitionReason.VIP_CHANGED;
+        Comparator<NodeId> connected = first(node -> former.isEmpty() || redefined || isConnected(node, vip));
         Comparator<NodeId> trusted = first(node -> isTrusted(node, vip));
         Comparator<NodeId> hadIt = first(node -> former.filter(node::equals).isPresent());
         Comparator<NodeId> preferred = Comparator.comparing(node -> -priority(vip, node));
@@ -361,61 +360,87 @@ public final class PlacementPlanner {
                 .filter(r -> r == TransitionReason.NODE_STOPPING || r == TransitionReason.DRAINED)
                 .isPresent();
         Comparator<NodeId> youngest =
-                Comparator.comparing(node -> maintained ? outlook.doubts().openFor(session(node)) : Duration.ZERO);
+                Comparator.comparing(node -> maintained ? eligibility.openFor(session(node)) : Duration.ZERO);
         boolean preempts = !(vip.definition().preemption() instanceof Preemption.Never);
-        candidates(vip).stream()
-                .min(notCutOff
-                        .thenComparing(askedFor)
-                        .thenComparing(notTakenAway)
-                        .thenComparing(first(node -> !isDoubtful(node, vip)))
-                        .thenComparing(connected)
-                        .thenComparing(trusted)
-                        .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
-                        .thenComparing(this::load)
-                        .thenComparing(youngest)
-                        .thenComparing(first(node -> !node.equals(outlook.leader())))
-                        .thenComparing(Comparator.naturalOrder()))
-                .filter(node -> former.isPresent() || !awaitsFirstChecks(vip, node))
-                .ifPresent(node -> {
-                    load.merge(node, 1L, Long::sum);
-                    commands.add(new Command.Assign(vip.name(), session(node), reason(vip), outlook.wallMillis()));
-                });
+        Comparator<NodeId> order = notCutOff
+                .thenComparing(askedFor)
+                .thenComparing(notTakenAway)
+                .thenComparing(first(node -> !isDoubtful(node, vip)))
+                .thenComparing(connected)
+                .thenComparing(trusted)
+                .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
+                .thenComparing(this::load)
+                .thenComparing(youngest)
+                .thenComparing(first(node -> !node.equals(leader)))
+                .thenComparing(Comparator.naturalOrder());
+        SortedSet<NodeId> candidates = candidates(vip);
+        candidates.stream().min(order).ifPresent(best -> {
+            NodeId chosen = mayWait(vip, best) ? Collections.min(candidates(vip, NOT_KNOWN_YET), order) : best;
+            load.merge(chosen, 1L, Long::sum);
+            if (candidates.contains(chosen)) {
+                commands.add(new Command.Assign(vip.name(), session(chosen), reason(vip), wallMillis));
+            }
+        });
     }
 
-    private boolean awaitsFirstChecks(Vip vip, NodeId best) {
-        return outlook.doubts().eligibleFor(best, vip).compareTo(FIRST_CHECKS) < 0
-                && load.keySet().stream()
-                        .filter(node -> priority(vip, node) > priority(vip, best))
-                        .anyMatch(node ->
-                                isSelected(vip, node) && outlook.doubts().ability(node, vip) == Ability.UNKNOWN);
+    /** Whether the VIP may wait for a better node whose report is missing. A failover never waits. */
+    private boolean mayWait(Vip vip, NodeId best) {
+        if (vip.lastHolder().isPresent()) {
+            return reason(vip) == TransitionReason.VIP_CHANGED && eligibility.isNew(vip);
+        }
+        return eligibility.isNew(vip) || eligibility.eligibleFor(best, vip).compareTo(FIRST_REPORTS) < 0;
     }
 
-    private Reach reach(NodeId node, Vip vip) {
-        return outlook.doubts().reach(node, vip);
+    /** Why a node must give up a VIP that it holds, by its own report. Without its interface, it does so by itself. */
+    private Optional<TransitionReason> failure(NodeId node, Vip vip) {
+        return eligibility.reported(node, vip).flatMap(obstacle -> switch (obstacle) {
+            case UNHEALTHY -> Optional.of(TransitionReason.UNHEALTHY);
+            case NO_BGP_SESSION, NO_PROVIDER, SUBNET_ELSEWHERE -> Optional.of(TransitionReason.ADVERTISE_FAILED);
+            default -> Optional.empty();
+        });
     }
 
+    private SegmentState reach(NodeId node, Vip vip) {
+        return eligibility.reach(node, vip);
+    }
+
+    /**
+     * Whether the node gets answers on the VIP's segments, or no node does and nothing speaks against this one. A leader that has
+     * restarted may know only from the log that the VIP had to leave it.
+     */
     private boolean isConnected(NodeId node, Vip vip) {
-        return reach(node, vip) == Reach.CONNECTED;
+        return switch (reach(node, vip)) {
+            case CONNECTED -> true;
+            case UNKNOWN, ISOLATED ->
+                vip.lastTransition()
+                        .filter(last -> last.reason() == TransitionReason.INTERFACE_LOST
+                                && last.from().equals(Optional.of(node)))
+                        .isEmpty();
+            case UNSURE, CUT_OFF -> false;
+        };
     }
 
     /** Whether a VIP that is served may be moved to the node. */
     private boolean isReliable(NodeId node, Vip vip) {
-        return isTrusted(node, vip) && isConnected(node, vip);
+        return isTrusted(node, vip) && isConnected(node, vip) && reach(node, vip) != SegmentState.ISOLATED;
     }
 
     private boolean isTrusted(NodeId node, Vip vip) {
-        return outlook.doubts().trust(node, vip) == Trust.FULL
-                && !outlook.doubts().isLossy(node);
+        return eligibility.isTrusted(node, vip) && !eligibility.isLossy(node);
     }
 
     private boolean isDoubtful(NodeId node, Vip vip) {
-        return outlook.doubts().ability(node, vip) == Ability.DOUBTFUL;
+        return reports(node, vip, Obstacle.PROVIDER_FAILING);
     }
 
-    private boolean isSelected(Vip vip, NodeId node) {
-        return state.member(node)
-                .filter(member -> vip.definition().selects(member.name(), member.labels()))
-                .isPresent();
+    /** Whether the definition allows this holder. If not, it must give the VIP up even if no other node can hold it. */
+    private boolean isAllowed(Vip vip, Member holder) {
+        return vip.definition().selects(holder.name(), holder.labels())
+                && !reports(holder.id(), vip, Obstacle.OTHER_TIMING);
+    }
+
+    private boolean reports(NodeId node, Vip vip, Obstacle obstacle) {
+        return eligibility.reported(node, vip).equals(Optional.of(obstacle));
     }
 
     /** Sorts nodes for which the condition holds first. */
@@ -424,11 +449,14 @@ public final class PlacementPlanner {
     }
 
     private SortedSet<NodeId> candidates(Vip vip) {
+        return candidates(vip, Set.of());
+    }
+
+    private SortedSet<NodeId> candidates(Vip vip, Set<Obstacle> ignored) {
         SortedSet<NodeId> candidates = new TreeSet<>();
         for (NodeId node : load.keySet()) {
-            if (isSelected(vip, node)
-                    && (outlook.doubts().ability(node, vip) == Ability.ABLE || isDoubtful(node, vip))
-                    && outlook.doubts().trust(node, vip) != Trust.NONE) {
+            Set<Obstacle> obstacles = eligibility.obstacles(state.member(node).orElseThrow(), vip);
+            if (obstacles.stream().filter(Obstacle::excludes).allMatch(ignored::contains)) {
                 candidates.add(node);
             }
         }
@@ -441,8 +469,7 @@ public final class PlacementPlanner {
 
     private int priority(Vip vip, NodeId node) {
         return state.member(node)
-                .map(member -> vip.definition().priorityOf(member.name())
-                        - outlook.doubts().loweredBy(node, vip))
+                .map(member -> vip.definition().priorityOf(member.name()) - eligibility.loweredBy(node, vip))
                 .orElse(0);
     }
 

@@ -2,10 +2,11 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.Renew;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.eligibility.PeerSegments;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,8 +17,8 @@ import java.util.Optional;
  * It is for display only. Times are readings of the monotonic clock.
  */
 final class SignsOfLife {
-    private final PeerView peers;
-    private final PeerSegments segments;
+    private final NodeTable peers;
+
     private final Map<NodeId, Duration> promises = new HashMap<>();
     private Duration unserved = Duration.ZERO;
 
@@ -29,9 +30,8 @@ final class SignsOfLife {
      */
     record Silence(long ifUnreachable, long ifReachable) {}
 
-    SignsOfLife(PeerView peers, PeerSegments segments) {
+    SignsOfLife(NodeTable peers) {
         this.peers = peers;
-        this.segments = segments;
     }
 
     /** Without a kernel fence, addresses expire this long before the voters' promise ends. Not positive with one. */
@@ -60,6 +60,12 @@ final class SignsOfLife {
 
     /** When the node lost a segment of the VIP; empty if it has not. */
     Optional<Long> cutOffAt(NodeId node, Vip vip, long now) {
-        return segments.cutOffAt(node, vip, now);
+        return SegmentReach.segmentsOf(
+                        vip.definition().interfaceChoice(), vip.definition().addresses())
+                .stream()
+                .flatMap(segment -> peers.segment(segment, node, now).stream())
+                .filter(history -> history.reach() == Reach.CUT_OFF)
+                .map(history -> history.sinceNanos() - Reach.CUT_OFF_AFTER.toNanos())
+                .findFirst();
     }
 }

@@ -6,18 +6,17 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.events.ClusterEvents;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
-import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
-import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Transition;
-import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipConflict;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.placement.Eligibility;
+import dev.quorumvip.agent.quorum.nodes.LastRenewal;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
@@ -30,6 +29,8 @@ import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Obstacle;
+import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
@@ -41,8 +42,10 @@ import dev.quorumvip.api.VipTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,24 +141,24 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         ClusterState state = applied.state();
         boolean confirmed = confirmed(cluster, now);
         List<MemberStatus> members = members(cluster, now);
+        Eligibility eligibility = cluster.eligibility(state, heardSpan, now);
         return new View(
                 state.vips().values().stream()
-                        .map(v -> vip(v, state, cluster, confirmed, now))
+                        .map(v -> vip(v, state, cluster, eligibility, confirmed, now))
                         .toList(),
                 members,
                 new RebalanceStatus(state.rebalancing(), state.keptEven()),
                 cluster.featureLevel(),
                 applied.index(),
                 cluster.failureTolerance().orElse(null),
-                PortReport.of(cluster, members),
+                PortReport.of(cluster, members, now),
                 confirmed ? reported(state, cluster, now) : List.of());
     }
 
     private List<Finding> reported(ClusterState state, MemberFacts cluster, long now) {
         return state.members().values().stream()
                 .filter(member -> cluster.peers().heardWithin(member.id(), heardSpan, now))
-                .flatMap(member -> member.session().stream()
-                        .flatMap(session -> cluster.findings().of(session, now).stream())
+                .flatMap(member -> cluster.peers().findings(member.id(), now).stream()
                         .map(finding -> finding.about(member.name())))
                 .toList();
     }
@@ -173,7 +176,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     public Optional<VipStatus> vip(String name, MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
-        return state.vip(name).map(v -> vip(v, state, cluster, confirmed, now));
+        return state.vip(name)
+                .map(v -> vip(v, state, cluster, cluster.eligibility(state, heardSpan, now), confirmed, now));
     }
 
     /** The view of a cluster that cannot be reached: all states in it are unknown. */
@@ -223,7 +227,9 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         return cluster.session().confirmedAt(now);
     }
 
-    private VipStatus vip(Vip vip, ClusterState state, MemberFacts cluster, boolean confirmed, long now) {
+    private VipStatus vip(
+            Vip vip, ClusterState state, MemberFacts cluster, Eligibility eligibility, boolean confirmed, long now) {
+        Map<String, Set<Obstacle>> obstacles = confirmed ? obstacles(vip, state, eligibility) : Map.of();
         @Nullable HolderStatus holder = null;
         VipState where = VipState.UNKNOWN;
         if (confirmed) {
@@ -245,7 +251,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 where,
                 holder,
                 false,
-                confirmed ? unable(vip, state, cluster, now) : List.of(),
+                unable(obstacles),
                 vip.conflict()
                         .map(c -> conflict(c, state, cluster.peers(), now))
                         .orElse(null),
@@ -257,39 +263,31 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .filter(stay -> confirmed)
                         .map(stay -> new StayStatus(
                                 stay.despite().name(), stay.reason().name()))
-                        .orElse(null));
+                        .orElse(null),
+                confirmed ? ObstacleStatus.of(obstacles) : null);
     }
 
-    private static List<InabilityStatus> unable(Vip vip, ClusterState state, MemberFacts cluster, long now) {
-        return state.members().values().stream()
-                .flatMap(member -> whyUnable(member.id(), vip, state, cluster, now).stream()
-                        .map(why -> new InabilityStatus(member.name(), why)))
+    private static Map<String, Set<Obstacle>> obstacles(Vip vip, ClusterState state, Eligibility eligibility) {
+        Map<String, Set<Obstacle>> byNode = new TreeMap<>();
+        for (Member member : state.members().values()) {
+            Set<Obstacle> obstacles = eligibility.obstacles(member, vip);
+            if (!obstacles.isEmpty()) {
+                byNode.put(member.name(), obstacles);
+            }
+        }
+        return byNode;
+    }
+
+    private static List<InabilityStatus> unable(Map<String, Set<Obstacle>> obstacles) {
+        return obstacles.entrySet().stream()
+                .flatMap(node -> node.getValue().stream()
+                        .filter(Obstacle::isInability)
+                        .limit(1)
+                        .map(obstacle -> new InabilityStatus(node.getKey(), obstacle.name())))
                 .toList();
     }
 
-    /** By the node's own report; or, if no node has the VIP, because this one has just failed to hold it. */
-    private static Optional<String> whyUnable(NodeId node, Vip vip, ClusterState state, MemberFacts cluster, long now) {
-        Optional<String> reported = vip.definition().needsEligibility()
-                ? cluster.peerAbilities().inability(node, vip.number()).map(Enum::name)
-                : Optional.empty();
-        return reported.or(() -> Optional.of(cluster.peerAbilities().segments().reach(node, vip, state, now))
-                        .filter(Reach.CUT_OFF::equals)
-                        .map(Enum::name))
-                .or(() -> vip.assignment().isPresent()
-                        ? Optional.empty()
-                        : cluster.failures().passedOverFor(node, vip, now).flatMap(ClusterStatusReport::inability));
-    }
-
-    private static Optional<String> inability(TransitionReason failure) {
-        return switch (failure) {
-            case BIND_FAILED, ADVERTISE_FAILED -> Optional.of(failure.name());
-            case INTERFACE_LOST -> Optional.of(InabilityReason.NO_INTERFACE.name());
-            case UNHEALTHY -> Optional.of(InabilityReason.UNHEALTHY.name());
-            default -> Optional.empty(); // A conflict has a field of its own.
-        };
-    }
-
-    private static AddressConflictStatus conflict(VipConflict conflict, ClusterState state, PeerView peers, long now) {
+    private static AddressConflictStatus conflict(VipConflict conflict, ClusterState state, NodeTable peers, long now) {
         Optional<Member> member = state.members().values().stream()
                 .filter(m -> m.macs().contains(conflict.mac()))
                 .findFirst();
@@ -373,7 +371,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 cluster.peers()
                         .recent(member.id(), heardSpan, now)
                         .filter(heard -> confirmed)
-                        .map(PeerView.Heard::eligible)
+                        .map(LastRenewal::eligible)
                         .orElse(null));
     }
 

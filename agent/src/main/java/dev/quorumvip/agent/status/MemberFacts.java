@@ -2,9 +2,9 @@ package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.finding.Diagnostic;
-import dev.quorumvip.agent.placement.FailureMemory;
-import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.placement.Eligibility;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -13,6 +13,7 @@ import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +22,10 @@ import java.util.Optional;
 public interface MemberFacts {
     SessionClient session();
 
-    PeerView peers();
+    NodeTable peers();
 
-    PeerEligibility peerAbilities();
-
-    FindingExchange findings();
-
-    FailureMemory failures();
+    /** Which members can hold which VIPs. A node heard within {@code heardSpan} is alive. */
+    Eligibility eligibility(ClusterState state, Duration heardSpan, long now);
 
     SegmentMonitor segment();
 

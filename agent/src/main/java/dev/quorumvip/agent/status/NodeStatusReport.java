@@ -232,10 +232,11 @@ public final class NodeStatusReport {
     }
 
     /** Those of the view, which may be the leader's, and this node's own. Null if there are none, but one of them cannot tell. */
-    private static @Nullable List<BlockedPort> blockedPorts(
+    private @Nullable List<BlockedPort> blockedPorts(
             Optional<? extends MemberFacts> cluster, View view, Map<String, PeerState> running) {
-        List<BlockedPort> own =
-                cluster.map(c -> PortReport.of(c, view.members())).orElse(null);
+        List<BlockedPort> own = cluster.map(
+                        c -> PortReport.of(c, view.members(), parts.loop().now()))
+                .orElse(null);
         List<BlockedPort> all = Stream.concat(Stream.ofNullable(view.blockedPorts()), Stream.ofNullable(own))
                 .flatMap(List::stream)
                 // An agent in another state accepts connections, but does not answer the test.

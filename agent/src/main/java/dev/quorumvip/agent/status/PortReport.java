@@ -21,10 +21,12 @@ public final class PortReport {
      *
      * @param members for their names. Without them, machines are named by their addresses
      */
-    public static @Nullable List<BlockedPort> of(MemberFacts cluster, List<MemberStatus> members) {
+    public static @Nullable List<BlockedPort> of(MemberFacts cluster, List<MemberStatus> members, long now) {
         Map<NodeId, ClusterAddress> voters = cluster.session().voters().members();
-        List<BlockedPort> blocked = cluster.ports().stream()
-                .flatMap(ports -> ports.blocked().stream())
+        List<BlockedPort> blocked = Stream.concat(
+                        cluster.ports().stream().flatMap(ports -> ports.blocked().stream()),
+                        cluster.peers().ports(now).blocked().stream())
+                .distinct()
                 .flatMap(port -> named(port, members, voters))
                 .toList();
         boolean testing =

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.finding.Diagnostic;
-import dev.quorumvip.agent.model.finding.Obstacle;
 import dev.quorumvip.agent.model.finding.VipTrouble;
 import dev.quorumvip.agent.model.finding.VipTrouble.NodeList;
 import dev.quorumvip.agent.model.state.Stay;
@@ -12,6 +11,7 @@ import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.StayStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -78,48 +77,54 @@ public final class VipFindings {
     }
 
     private void held(VipStatus vip, String holder) {
-        Optional<Stay> stay = stay(vip, holder);
+        Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode(members);
+        Set<Obstacle> own = obstacles.getOrDefault(holder, Set.of());
+        Optional<Stay> stay = stay(vip, own.contains(Obstacle.UNHEALTHY));
         stay.ifPresent(why -> add(
                 vip,
                 new VipTrouble.Stays(
                         holder,
                         why,
-                        Obstacles.reported(holder, vip).filter(obstacle -> obstacle != Obstacle.Plain.UNCHECKED),
+                        own.stream()
+                                .filter(Obstacle::needsAction)
+                                .filter(Obstacle::isInability)
+                                .findFirst(),
                         why.reason() == Stay.Reason.NO_SUCCESSOR ? obstacles(vip, holder) : Map.of())));
         if (stay.isEmpty() && isPaused(vip)) {
             add(vip, new VipTrouble.Paused(true));
         }
-        List<MemberStatus> standbys = members.stream()
-                .filter(member -> !member.name().equals(holder))
-                .filter(member -> Obstacles.exclusion(member, vip).isEmpty())
+        own.stream()
+                .filter(Obstacle::isOnlyDoubt)
+                .forEach(doubt -> add(vip, new VipTrouble.ReachUnknown(holder, doubt)));
+        List<String> standbys = members.stream()
+                .map(MemberStatus::name)
+                .filter(node -> !node.equals(holder))
+                .filter(node -> obstacles.getOrDefault(node, Set.of()).stream().noneMatch(Obstacle::isIntended))
                 .toList();
         if (standbys.isEmpty() && members.size() > 1) {
             add(vip, new VipTrouble.NoStandby(holder));
         }
-        for (MemberStatus standby : standbys) {
-            Optional<Obstacle> reported = Obstacles.reported(standby.name(), vip);
-            reported.filter(obstacle -> reported.equals(Obstacles.of(standby, vip)))
-                    .filter(obstacle -> obstacle != Obstacle.Plain.UNCHECKED)
-                    .filter(obstacle -> !(obstacle == Obstacle.Plain.UNHEALTHY && explained.contains(standby.name())))
-                    .ifPresent(obstacle -> add(vip, new VipTrouble.StandbyUnable(standby.name(), obstacle)));
+        for (String standby : standbys) {
+            // A member that can hold no VIP at all has a finding of its own.
+            obstacles.getOrDefault(standby, Set.of()).stream()
+                    .filter(Obstacle::needsAction)
+                    .findFirst()
+                    .filter(Obstacle::isInability)
+                    .filter(obstacle -> !(obstacle == Obstacle.UNHEALTHY && explained.contains(standby)))
+                    .ifPresent(obstacle -> add(vip, new VipTrouble.StandbyUnable(standby, obstacle)));
         }
     }
 
     /** The placement's reason. Below feature level 3 the log has none, so the plain cases are derived here. */
-    private Optional<Stay> stay(VipStatus vip, String holder) {
+    private Optional<Stay> stay(VipStatus vip, boolean unhealthy) {
         StayStatus recorded = vip.stay();
         if (recorded != null) {
             return known(TransitionReason.values(), recorded.despite())
                     .flatMap(despite ->
                             known(Stay.Reason.values(), recorded.reason()).map(why -> new Stay(despite, why)));
         }
-        boolean unhealthy = Obstacles.reported(holder, vip)
-                .filter(Obstacle.Plain.UNHEALTHY::equals)
-                .isPresent();
-        boolean stuck = unhealthy
-                && (isPaused(vip)
-                        || members.stream()
-                                .allMatch(member -> Obstacles.of(member, vip).isPresent()));
+        boolean stuck =
+                unhealthy && (isPaused(vip) || vip.obstaclesByNode(members).size() >= members.size());
         return stuck
                 ? Optional.of(new Stay(
                         TransitionReason.UNHEALTHY, isPaused(vip) ? Stay.Reason.PAUSED : Stay.Reason.NO_SUCCESSOR))
@@ -163,13 +168,15 @@ public final class VipFindings {
 
     /** The members other than {@code except} by what is in their way. */
     private Map<Obstacle, List<String>> obstacles(VipStatus vip, String except) {
-        Map<String, Optional<Obstacle>> byNode = new TreeMap<>();
-        vip.unable().forEach(unable -> byNode.put(unable.node(), Obstacles.reported(unable.node(), vip)));
-        members.forEach(member -> byNode.put(member.name(), Obstacles.of(member, vip)));
+        Map<String, Set<Obstacle>> byNode = vip.obstaclesByNode(members);
         byNode.remove(except);
         Map<Obstacle, List<String>> obstacles = new LinkedHashMap<>();
-        byNode.forEach((node, obstacle) -> obstacle.ifPresent(
-                it -> obstacles.computeIfAbsent(it, any -> new ArrayList<>()).add(node)));
+        byNode.forEach((node, all) -> all.stream()
+                .filter(obstacle -> !obstacle.isOnlyDoubt())
+                .findFirst()
+                .ifPresent(first -> obstacles
+                        .computeIfAbsent(first, any -> new ArrayList<>())
+                        .add(node)));
         return obstacles;
     }
 

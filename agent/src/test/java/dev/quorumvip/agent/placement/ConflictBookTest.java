@@ -17,6 +17,7 @@ import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.VipConflict;
+import dev.quorumvip.agent.quorum.nodes.ReportKind;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +90,7 @@ class ConflictBookTest {
     void itIsOverWhenNobodyTellsOfItAnyMore() {
         hear(B, STRANGER, ConflictKind.WHILE_HELD);
         commitAll();
-        pass(ConflictBook.FORGOTTEN.plusNanos(1));
+        pass(ReportKind.LIFETIME.plusNanos(1));
         assertThat(commands()).containsExactly(over());
         commitAll();
         assertThat(commands()).isEmpty();
@@ -122,7 +123,7 @@ class ConflictBookTest {
         commitAll();
         book.begin(now);
         assertThat(commands()).isEmpty();
-        pass(ConflictBook.FORGOTTEN);
+        pass(ReportKind.LIFETIME);
         assertThat(commands()).isEmpty();
         pass(Duration.ofNanos(1));
         assertThat(commands()).containsExactly(over());
@@ -144,7 +145,7 @@ class ConflictBookTest {
         hear(B, STRANGER, ConflictKind.BEFORE_CLAIM);
         commitAll();
         assertThat(state.vip("web").orElseThrow().conflict()).isPresent();
-        pass(ConflictBook.FORGOTTEN.multipliedBy(2));
+        pass(ReportKind.LIFETIME.multipliedBy(2));
         assertThat(commands()).as("nobody has to repeat it").isEmpty();
         commit(new Command.RecordTiming(
                 "web", new GrantNumber(1), new TransitionTiming(Optional.empty(), 1, 2, Optional.empty())));

@@ -15,7 +15,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.Eligibility.Trust;
+import dev.quorumvip.agent.placement.FailureMemory.Trust;
 import dev.quorumvip.api.DurationText;
 import java.time.Duration;
 import java.util.List;

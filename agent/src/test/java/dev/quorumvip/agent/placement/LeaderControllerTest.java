@@ -34,14 +34,13 @@ import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
-import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.membership.SuccessorChooser;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
 import dev.quorumvip.agent.testkit.Sample;
@@ -69,8 +68,8 @@ class LeaderControllerTest {
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final ScriptedJournal journal = new ScriptedJournal();
     private final Outgoing outbox = new Outgoing();
-    private final PeerView peers = new PeerView();
-    private final PeerEligibility abilities = new PeerEligibility();
+    private final NodeTable peers = new NodeTable(LEASE);
+
     private final LeaseVoter ownVoter = new LeaseVoter(
             new VoterTable(PromisedRecord.blank(), bench.clock.nanos()), journal, bench.clock::nanos, r -> {});
     private final LeaderController controller = controllerOf(A, ownVoter);
@@ -84,7 +83,6 @@ class LeaderControllerTest {
                 log,
                 voter,
                 peers,
-                abilities,
                 LIVE,
                 LEASE,
                 VoterRules.DEFAULT,
@@ -439,7 +437,7 @@ class LeaderControllerTest {
         long upTo = log.state().lastDefinition();
         for (Message.Abilities said :
                 MessagePages.abilities(CLUSTER, session(node, 1), sequence, upTo, List.of(inabilities))) {
-            abilities.heard(said, bench.clock.nanos());
+            peers.heard(said, bench.clock.nanos());
         }
     }
 

@@ -14,7 +14,6 @@ import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.events.ClusterEvents;
-import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -22,6 +21,7 @@ import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,11 +52,12 @@ class PlacementPlannerTest {
     private final Set<NodeId> unsuited = new HashSet<>();
     private final Set<NodeId> unchecked = new HashSet<>();
     private final Set<NodeId> lossy = new HashSet<>();
-    private final Map<NodeId, Reach> reach = new HashMap<>();
+    private final Map<NodeId, SegmentState> reach = new HashMap<>();
     private final Map<NodeId, Integer> lowered = new HashMap<>();
     private final Map<NodeId, Duration> openFor = new HashMap<>();
     private Duration eligibleFor = Duration.ZERO;
     private boolean arrived = true;
+    private boolean isNew;
     private long now;
 
     PlacementPlannerTest() {
@@ -110,9 +111,9 @@ class PlacementPlannerTest {
     void movesAVipOffANodeThatIsCutOffOnlyToOneThatIsConnected() {
         vip("web", 10);
         assign("web", A);
-        reach.putAll(Map.of(A, Reach.UNSURE, B, Reach.UNSURE));
+        reach.putAll(Map.of(A, SegmentState.UNSURE, B, SegmentState.UNSURE));
         assertThat(plan(ALL, A)).as("not yet").isEmpty();
-        reach.put(A, Reach.CUT_OFF);
+        reach.put(A, SegmentState.CUT_OFF);
         assertThat(plan(Set.of(A, B), A)).as("no better node").isEmpty();
         assertThat(plan(ALL, A)).containsExactly(revocation("web", 1, TransitionReason.INTERFACE_LOST));
 
@@ -123,7 +124,7 @@ class PlacementPlannerTest {
     @Test
     void movesNoVipToANodeThatIsCutOff() {
         define("web", placed(Map.of(), Map.of("b", 200), new Preemption.Always()));
-        reach.put(B, Reach.CUT_OFF);
+        reach.put(B, SegmentState.CUT_OFF);
         assertThat(plan(ALL, A)).containsExactly(assignment("web", C));
         assign("web", C);
         assertThat(plan(ALL, A)).as("by preemption").isEmpty();
@@ -136,7 +137,7 @@ class PlacementPlannerTest {
     @Test
     void aNodeThatIsUnsureOfTheSegmentGetsANewVipButDoesNotPreempt() {
         define("web", placed(Map.of(), Map.of("b", 200), new Preemption.Always()));
-        reach.put(B, Reach.UNSURE);
+        reach.put(B, SegmentState.UNSURE);
         assertThat(plan(ALL, A)).containsExactly(assignment("web", B));
         assign("web", C);
         assertThat(plan(ALL, A)).isEmpty();
@@ -565,12 +566,24 @@ class PlacementPlannerTest {
     void isFirstGivenToAnotherWhereThePreferredNodesChecksDoNotEnd() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Never()));
         unchecked.add(C);
-        eligibleFor = PlacementPlanner.FIRST_CHECKS;
+        eligibleFor = PlacementPlanner.FIRST_REPORTS;
         assertThat(plan(ALL, A)).extracting(PlacementPlannerTest::to).containsExactly(B);
     }
 
     @Test
-    void neverWaitsForChecksOnceItHadAHolder() {
+    void aNewDefinitionWaitsForABetterNodeForALimitedTime() {
+        vip("web", 10);
+        eligibleFor = Duration.ofHours(1);
+        unchecked.addAll(Set.of(B, C));
+        isNew = true;
+        assertThat(plan(ALL, A)).as("a follower would be better").isEmpty();
+        isNew = false;
+        assertThat(plan(ALL, A)).extracting(PlacementPlannerTest::to).containsExactly(A);
+    }
+
+    @Test
+    void aFailoverNeverWaitsForAReport() {
+        isNew = true;
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Never()));
         assign("web", B);
         release("web", B, TransitionReason.NODE_STOPPING);
@@ -738,7 +751,7 @@ class PlacementPlannerTest {
         assertStays(TransitionReason.MOVED, Stay.Reason.NO_SUCCESSOR);
         commit(new Command.DrainMember(A, true));
         assertStays(TransitionReason.DRAINED, Stay.Reason.NO_SUCCESSOR);
-        reach.put(A, Reach.CUT_OFF);
+        reach.put(A, SegmentState.CUT_OFF);
         assertStays(TransitionReason.INTERFACE_LOST, Stay.Reason.NO_SUCCESSOR);
     }
 
@@ -768,19 +781,36 @@ class PlacementPlannerTest {
     }
 
     private List<Command> plan(Set<NodeId> eligible, NodeId leader) {
-        return PlacementPlanner.plan(state, new Eligibility(eligible, leader, WALL, new Doubts()));
+        return PlacementPlanner.plan(state, new Scripted(eligible), leader, WALL);
     }
 
-    private final class Doubts implements Eligibility.Doubts {
+    private final class Scripted implements Eligibility {
+        private final Set<NodeId> eligible;
+
+        Scripted(Set<NodeId> eligible) {
+            this.eligible = eligible;
+        }
+
         @Override
-        public Eligibility.Ability ability(NodeId node, Vip vip) {
+        public Optional<Obstacle> ofNode(NodeId node) {
+            return Optional.of(Obstacle.NOT_READY).filter(any -> !eligible.contains(node));
+        }
+
+        @Override
+        public Optional<Obstacle> reported(NodeId node, Vip vip) {
             if (unsuited.contains(node)) {
-                return Eligibility.Ability.UNSUITED;
+                return Optional.of(Obstacle.OTHER_TIMING);
             }
             if (unchecked.contains(node)) {
-                return Eligibility.Ability.UNKNOWN;
+                return Optional.of(Obstacle.UNCHECKED);
             }
-            return unable.contains(node) ? Eligibility.Ability.UNABLE : Eligibility.Ability.ABLE;
+            return Optional.of(Obstacle.UNHEALTHY).filter(any -> unable.contains(node));
+        }
+
+        @Override
+        public Optional<Obstacle> recentFailure(NodeId node, Vip vip) {
+            return Optional.of(Obstacle.BACKING_OFF)
+                    .filter(any -> memory.trust(node, vip, now) == FailureMemory.Trust.NONE);
         }
 
         @Override
@@ -789,13 +819,18 @@ class PlacementPlannerTest {
         }
 
         @Override
-        public Eligibility.Trust trust(NodeId node, Vip vip) {
-            return memory.trust(node, vip, now);
+        public boolean isTrusted(NodeId node, Vip vip) {
+            return memory.trust(node, vip, now) == FailureMemory.Trust.FULL;
         }
 
         @Override
-        public Reach reach(NodeId node, Vip vip) {
-            return reach.getOrDefault(node, Reach.CONNECTED);
+        public boolean isNew(Vip vip) {
+            return isNew;
+        }
+
+        @Override
+        public SegmentState reach(NodeId node, Vip vip) {
+            return reach.getOrDefault(node, SegmentState.CONNECTED);
         }
 
         @Override

@@ -18,8 +18,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
-import dev.quorumvip.agent.placement.eligibility.PeerSegments;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +32,9 @@ class StopwatchTest {
     private static final SessionId TWO = new SessionId(new NodeId(2), 1);
     private static final SessionId THREE = new SessionId(new NodeId(3), 1);
 
-    private final PeerView peers = new PeerView();
-    private final PeerSegments segments = new PeerSegments();
-    private final SignsOfLife signs = new SignsOfLife(peers, segments);
+    private final NodeTable peers = new NodeTable(Duration.ofMillis(500));
+
+    private final SignsOfLife signs = new SignsOfLife(peers);
     private final Stopwatch watch = new Stopwatch(ONE.node(), signs);
     private ClusterState state = ClusterState.unfounded();
     private boolean leading = true;
@@ -251,10 +250,7 @@ class StopwatchTest {
     void aHolderThatIsCutOffFromItsSegmentWasDownBeforeItNoticed() {
         String segment =
                 state.vip("web").orElseThrow().definition().interfaceChoice().text();
-        segments.heard(
-                TWO.node(),
-                new Segments(new UUID(1, 2), TWO, List.of(new SegmentReach(segment, Reach.CUT_OFF))),
-                at(5_000));
+        peers.heard(new Segments(new UUID(1, 2), TWO, List.of(new SegmentReach(segment, Reach.CUT_OFF))), at(5_000));
         revokeAndHandOver(TransitionReason.INTERFACE_LOST, 5_010);
         assertThat(watch.detectionMillis(grant())).contains(3_010L);
     }

@@ -19,8 +19,7 @@ import dev.quorumvip.agent.model.state.Transition;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.eligibility.PeerSegments;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
@@ -42,7 +41,7 @@ class TimingRecorderTest {
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final AtomicBoolean busy = new AtomicBoolean();
     private final TimingRecorder recorder =
-            new TimingRecorder(A, bench.loop, log, new SignsOfLife(new PeerView(), new PeerSegments()), busy::get);
+            new TimingRecorder(A, bench.loop, log, new SignsOfLife(new NodeTable(Duration.ofMillis(500))), busy::get);
 
     @BeforeEach
     void giveVips() {

@@ -1,16 +1,28 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.definition.Preemption;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.VipFindings;
 import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.Finding;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -40,6 +52,7 @@ final class CalmCluster {
         world = new SingleHolderSimulation(1, Sabotage.NONE, random -> plan);
         world.network.filter(mail);
         world.raft.requireMajority();
+        world.raft.requireLinks((from, to) -> world.network.passesTcp(machineOf(from), machineOf(to)));
         world.found();
         vip = state().vip(VipWishes.name(0))
                 .orElseThrow()
@@ -57,6 +70,58 @@ final class CalmCluster {
 
     SimulatedMachine machine(int number) {
         return world.machines().get(number);
+    }
+
+    private SimulatedMachine machineOf(NodeId node) {
+        return world.machines().stream()
+                .filter(machine -> machine.node.equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    String name(int number) {
+        return state().member(machine(number).node).orElseThrow().name();
+    }
+
+    /** The machine to which the log has assigned the VIP. */
+    int holder() {
+        return machineOf(state().vip(VipWishes.name(0)).orElseThrow().holder().orElseThrow()).number;
+    }
+
+    /** Redefines the VIP, so that this machine preempts. */
+    void prefer(int number, List<HealthCheck> checks) {
+        VipDefinition definition = state().vip(VipWishes.name(0))
+                .orElseThrow()
+                .definition()
+                .placed(new TreeMap<>(), new TreeMap<>(Map.of(name(number), 150)), new Preemption.Always())
+                .checked(checks, NoneHealthyPolicy.RELEASE);
+        world.raft.append(List.of(new Command.SetVip(VipWishes.name(0), definition)));
+    }
+
+    boolean clientReaches() {
+        return world.segment.clientReaches(vip);
+    }
+
+    /** The cluster as each voter's status shows it. */
+    List<View> views() {
+        List<View> views = new ArrayList<>();
+        for (SimulatedMachine machine : world.machines()) {
+            SimulatedLife life = machine.life();
+            if (life != null) {
+                ClusterStatusReport report = life.report(life.replica());
+                life.member()
+                        .filter(report::canAnswer)
+                        .ifPresent(member -> views.add(report.view(member, machine.clock())));
+            }
+        }
+        return views;
+    }
+
+    /** The codes of the findings about VIPs. */
+    static List<String> findings(View view) {
+        return VipFindings.of(view.vips(), view.members(), Set.of()).stream()
+                .map(Finding::code)
+                .toList();
     }
 
     /** Starts the machines from {@code first} to {@code last}. */

@@ -24,6 +24,9 @@ final class SimulatedKernel implements AddressTable {
     static final String INTERFACE = "eth0";
     static final int INDEX = 2;
 
+    /** Has the cluster address if the VIPs have a separate segment. */
+    private static final int CLUSTER_INDEX = 3;
+
     private final Map<InetAddress, Long> goneAt = new HashMap<>();
     /** What a person put there, with the prefix of the subnet; true once an agent here has held the address beside it. */
     private final Map<InetAddress, Boolean> byHand = new HashMap<>();
@@ -129,7 +132,9 @@ final class SimulatedKernel implements AddressTable {
     }
 
     Link link() {
-        return new Link(INDEX, INTERFACE, MacAddress.ZERO, true, carrier);
+        MacAddress mac =
+                world.segment.isSeparate() ? new MacAddress(0x02_00_00_00_01_00L + machine.number) : MacAddress.ZERO;
+        return new Link(INDEX, INTERFACE, mac, true, carrier);
     }
 
     void setCarrier(boolean now) {
@@ -198,6 +203,11 @@ final class SimulatedKernel implements AddressTable {
         Stream<BoundAddress> ours = goneAt.keySet().stream()
                 .filter(this::has)
                 .map(ip -> new BoundAddress(ip, ip.getAddress().length * Byte.SIZE, INDEX, true, Optional.empty()));
+        if (world.segment.isSeparate()) {
+            ours = Stream.concat(
+                    ours,
+                    Stream.of(new BoundAddress(machine.address.ip(), 32, CLUSTER_INDEX, false, Optional.empty())));
+        }
         return world.sabotage == Sabotage.OTHER_PREFIXES_ARE_LEFT
                 ? ours.toList()
                 : Stream.concat(ours, listByHand().stream()).toList();

@@ -32,6 +32,7 @@ import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.local.ClientConnections;
@@ -63,6 +64,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     private final AgentLoop loop;
     private final SimulatedReplica replica;
     private final AgentLoop connectionsLoop;
+    private @Nullable FrameListener frameListener;
     private @Nullable Assembly assembly;
     private @Nullable LeaderAnswers answers;
 
@@ -88,6 +90,12 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     /** A frame has left the interface. Nobody answers it. */
     void sent(byte[] frame) {}
 
+    void frameArrived(byte[] frame) {
+        if (frameListener != null) {
+            frameListener.onFrame(frame);
+        }
+    }
+
     /** The process is no more. */
     void end() {
         replica.close();
@@ -98,6 +106,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
             @Override
             public void send(byte[] frame) {
                 sent(frame);
+                world.segment.broadcast(machine, frame);
             }
 
             @Override
@@ -109,7 +118,10 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 machine.kernel,
                 machine.kernel.links(),
                 machine.routes,
-                (name, listener) -> frames,
+                (name, listener) -> {
+                    frameListener = listener;
+                    return frames;
+                },
                 fence(),
                 RouterRole.HOST,
                 tables,

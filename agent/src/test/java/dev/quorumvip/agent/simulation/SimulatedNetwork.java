@@ -128,14 +128,17 @@ final class SimulatedNetwork {
             SimulatedMachine from, ClusterAddress address, Predicate<SimulatedMachine> outcome) {
         SimulatedMachine to = machines.get(address);
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        if (to == null
-                || cuts[from.number][to.number] + cuts[to.number][from.number] > 0
-                || isFirewalled(from, address, PortWatch.Protocol.TCP)) {
+        if (to == null || !passesTcp(from, to)) {
             time.after(PortWatch.ROUND, () -> result.complete(false));
         } else {
             time.after(ROUND_TRIP, () -> result.complete(outcome.test(to)));
         }
         return result;
+    }
+
+    boolean passesTcp(SimulatedMachine from, SimulatedMachine to) {
+        return cuts[from.number][to.number] + cuts[to.number][from.number] == 0
+                && !isFirewalled(from, to.address, PortWatch.Protocol.TCP);
     }
 
     /** What {@code from} sends does not reach {@code to}. */

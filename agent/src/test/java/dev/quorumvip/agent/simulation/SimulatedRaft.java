@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -43,6 +44,7 @@ final class SimulatedRaft {
             new TreeMap<>(Map.of(0, new TreeMap<>()));
     private final List<Withheld> withheld = new ArrayList<>();
     private boolean needsMajority;
+    private BiPredicate<NodeId, NodeId> connects = (from, to) -> true;
     private boolean groupOnly;
     private Function<byte[], Optional<byte[]>> leaderAnswers = question -> Optional.empty();
     private int outages;
@@ -68,6 +70,11 @@ final class SimulatedRaft {
         needsMajority = true;
     }
 
+    /** From now on that majority must also be one to which a single member can connect. */
+    void requireLinks(BiPredicate<NodeId, NodeId> links) {
+        connects = links;
+    }
+
     /** From now on spares have no replica, as real ones, and ask the leader instead. */
     void replicateToGroupOnly(Function<byte[], Optional<byte[]>> answers) {
         groupOnly = true;
@@ -86,7 +93,16 @@ final class SimulatedRaft {
     }
 
     private boolean lacksMajority(SimulatedReplica proposer) {
-        return needsMajority && !(running.containsValue(proposer) && hasMajority(running.keySet()));
+        return needsMajority
+                && !(running.containsValue(proposer)
+                        && running.keySet().stream().anyMatch(this::couldLead));
+    }
+
+    private boolean couldLead(NodeId node) {
+        return members().containsKey(node)
+                && hasMajority(running.keySet().stream()
+                        .filter(other -> connects.test(node, other))
+                        .toList());
     }
 
     /** The group now. */

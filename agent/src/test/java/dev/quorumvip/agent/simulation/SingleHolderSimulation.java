@@ -55,6 +55,7 @@ final class SingleHolderSimulation {
     final Sabotage sabotage;
     final SimulatedRaft raft;
     final SimulatedNetwork network;
+    final SimulatedSegment segment;
     final BrokenMail mail;
     final VipWishes wishes;
 
@@ -96,6 +97,7 @@ final class SingleHolderSimulation {
         }
         mail = new BrokenMail(sabotage, machines, raft.log, time);
         network = new SimulatedNetwork(machines, plan.wire(), time, chance, mail);
+        segment = new SimulatedSegment(machines, time);
         wishes = new VipWishes(chance, raft, plan);
         places = new RightPlaces(raft.log, machines, wishes.addresses());
         storm = new Storm(this, plan, machines);

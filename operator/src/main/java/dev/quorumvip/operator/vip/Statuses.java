@@ -1,8 +1,11 @@
 package dev.quorumvip.operator.vip;
 
+import com.fasterxml.jackson.databind.EnumNamingStrategies.UpperCamelCaseStrategy;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -21,11 +24,14 @@ import dev.quorumvip.operator.quorum.Roster;
 import dev.quorumvip.operator.vip.Conditions.Word;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class Statuses {
     /** Limits the size of a status. */
     private static final int FINDINGS_SHOWN = 5;
+
+    private static final int NODES_SHOWN = 100;
 
     private Statuses() {}
 
@@ -46,14 +54,13 @@ final class Statuses {
     static VirtualIPStatus of(VirtualIP vip, QuorumView view, Acceptance acceptance, boolean programmed, Instant now) {
         VirtualIPStatus before = Optional.ofNullable(vip.getStatus()).orElse(nothing());
         Optional<VipStatus> told = view.vip(vip.getMetadata().getName()).filter(status -> belongs(status, vip));
-        List<NodeStatus> nodes = told.map(
-                        status -> Eligibility.nodes(status, view.members().values()))
-                .orElse(List.of());
+        List<NodeStatus> nodes =
+                told.map(status -> nodes(status, view.members().values())).orElse(List.of());
         List<String> eligible = nodes.stream()
                 .filter(node -> Boolean.TRUE.equals(node.eligible()))
                 .map(NodeStatus::name)
                 .toList();
-        Map<String, Word> words = words(view, told, acceptance, programmed, nodes);
+        Map<String, Word> words = words(view, told, acceptance, programmed);
         words.putIfAbsent(ConditionType.HEALTHY, findings(vip.getMetadata().getName(), view));
         List<String> addresses =
                 told.map(VipStatus::addresses).orElse(vip.getSpec().addresses());
@@ -120,7 +127,7 @@ final class Statuses {
         return new QuorumStatus(
                 roster.tolerance().failures(),
                 roster.voters(),
-                roster.spares().stream().limit(Eligibility.NODES_MAX).toList());
+                roster.spares().stream().limit(NODES_SHOWN).toList());
     }
 
     private static Word faultTolerant(FailureTolerance tolerance) {
@@ -142,11 +149,7 @@ final class Statuses {
     }
 
     private static Map<String, Word> words(
-            QuorumView view,
-            Optional<VipStatus> told,
-            Acceptance acceptance,
-            boolean programmed,
-            List<NodeStatus> nodes) {
+            QuorumView view, Optional<VipStatus> told, Acceptance acceptance, boolean programmed) {
         Map<String, Word> words = new HashMap<>();
         words.put(ConditionType.ACCEPTED, accepted(acceptance));
         words.put(ConditionType.QUORUM_AVAILABLE, quorum(view));
@@ -156,7 +159,7 @@ final class Statuses {
             return words;
         }
         words.put(ConditionType.PROGRAMMED, programmed(programmed, told, acceptance));
-        words.put(ConditionType.READY, ready(told, acceptance, nodes));
+        words.put(ConditionType.READY, ready(told, acceptance, view.members().values()));
         words.put(ConditionType.HOLDER_HEALTHY, healthy(told));
         words.put(ConditionType.ADDRESS_CONFLICT, conflict(told));
         view.roster().ifPresent(roster -> words.put(ConditionType.FAULT_TOLERANT, faultTolerant(roster.tolerance())));
@@ -202,7 +205,7 @@ final class Statuses {
         return Word.no(acceptance instanceof Acceptance.Refused ? "NotAccepted" : "Pending", message);
     }
 
-    private static Word ready(Optional<VipStatus> told, Acceptance acceptance, List<NodeStatus> nodes) {
+    private static Word ready(Optional<VipStatus> told, Acceptance acceptance, Collection<MemberStatus> members) {
         if (told.isEmpty()) {
             return acceptance instanceof Acceptance.Refused(String reason, String message)
                     ? Word.no("NotAccepted", message)
@@ -214,12 +217,12 @@ final class Statuses {
             case ASSIGNED -> Word.no("Binding", holder(status) + " is about to bind the VIP");
             case RELEASING -> Word.no("Moving", holder(status) + " is releasing the VIP");
             case UNKNOWN -> Word.unknown("QuorumLost", "the holder cannot be confirmed without a quorum");
-            case UNASSIGNED -> nowhere(status, nodes);
+            case UNASSIGNED -> nowhere(status, members);
         };
     }
 
     /** Why no node has the VIP. Names the problem that has to be solved first. */
-    private static Word nowhere(VipStatus status, List<NodeStatus> nodes) {
+    private static Word nowhere(VipStatus status, Collection<MemberStatus> members) {
         AddressConflictStatus conflict = status.addressConflict();
         if (conflict != null) {
             return Word.no("AddressConflict", text(conflict));
@@ -227,33 +230,66 @@ final class Statuses {
         if (Boolean.TRUE.equals(status.spec().paused())) {
             return Word.no("Paused", "the VIP is paused, so it is not assigned to any node");
         }
-        boolean eligible = nodes.stream().anyMatch(node -> Boolean.TRUE.equals(node.eligible()));
-        if (eligible) {
+        Map<String, List<Obstacle>> obstacles = obstacles(status, members);
+        if (obstacles.values().stream().anyMatch(Set.of(List.of(), List.of(Obstacle.UNREPORTED))::contains)) {
             return Word.no("Unassigned", "no node holds the VIP yet");
         }
-        Optional<String> common = commonReason(nodes);
-        String why = nodes.stream()
-                .map(node -> "node " + node.name() + " "
-                        + node.reasons().stream().map(Eligibility::words).collect(Collectors.joining(" and ")))
+        String why = obstacles.entrySet().stream()
+                .map(node -> "node " + node.getKey() + " "
+                        + node.getValue().stream()
+                                .map(each -> each.predicate(1))
+                                .collect(Collectors.joining(" and ")))
                 .limit(8)
                 .collect(Collectors.joining("; "));
         return Word.no(
-                common.orElse("NoEligibleNode"),
+                commonReason(obstacles.values()).orElse("NoEligibleNode"),
                 "no node is eligible to hold the VIP: " + (why.isEmpty() ? "the cluster has no nodes" : why));
     }
 
-    /**
-     * The reason that all live and selected nodes have in common, such as a missing interface; empty if they differ.
-     */
-    private static Optional<String> commonReason(List<NodeStatus> nodes) {
-        List<List<String>> there = nodes.stream()
-                .map(NodeStatus::reasons)
-                .filter(reasons -> !reasons.contains("NotLive") && !reasons.contains("NotSelected"))
+    /** The reason that all live and selected nodes have in common, such as a missing interface; empty if they differ. */
+    private static Optional<String> commonReason(Collection<List<Obstacle>> nodes) {
+        List<List<Obstacle>> there = nodes.stream()
+                .filter(all -> !all.contains(Obstacle.NOT_LIVE) && all.stream().noneMatch(Obstacle::isIntended))
                 .distinct()
                 .toList();
         return there.size() == 1 && there.getFirst().size() == 1
-                ? Optional.of(there.getFirst().getFirst())
+                ? Optional.of(camelCase(there.getFirst().getFirst().name()))
                 : Optional.empty();
+    }
+
+    /** The agents' reasons why each member is not eligible; none if it is. */
+    private static Map<String, List<Obstacle>> obstacles(VipStatus vip, Collection<MemberStatus> members) {
+        Map<String, Set<Obstacle>> reported = vip.obstaclesByNode(members);
+        Map<String, List<Obstacle>> byNode = new TreeMap<>();
+        members.forEach(member -> byNode.put(
+                member.name(),
+                reported.getOrDefault(member.name(), Set.of()).stream()
+                        .filter(each -> !each.isOnlyDoubt())
+                        .toList()));
+        return byNode;
+    }
+
+    private static List<NodeStatus> nodes(VipStatus vip, Collection<MemberStatus> members) {
+        Map<String, List<Obstacle>> obstacles = obstacles(vip, members);
+        // Only the agent that answered the operator reports which MAC address it sees behind the VIP.
+        Optional<String> seen = vip.seen().stream()
+                .flatMap(sighting -> sighting.macs().stream())
+                .findFirst();
+        return members.stream()
+                .limit(NODES_SHOWN)
+                .map(member -> {
+                    List<String> reasons = obstacles.getOrDefault(member.name(), List.of()).stream()
+                            .map(each -> camelCase(each.name()))
+                            .toList();
+                    return new NodeStatus(
+                            member.name(), reasons.isEmpty(), reasons, member.self() ? seen.orElse(null) : null);
+                })
+                .toList();
+    }
+
+    /** Converts a code of the agents to Kubernetes' spelling: {@code OTHER_TIMING} to {@code OtherTiming}. */
+    private static String camelCase(String code) {
+        return UpperCamelCaseStrategy.INSTANCE.convertEnumToExternalName(code);
     }
 
     private static Word healthy(Optional<VipStatus> told) {
@@ -266,7 +302,7 @@ final class Statuses {
         return told.get().unable().stream()
                 .filter(unable -> unable.node().equals(holder.get()))
                 .findFirst()
-                .map(unable -> Word.no(Eligibility.camelCase(unable.reason()), holder.get() + " cannot serve the VIP"))
+                .map(unable -> Word.no(camelCase(unable.reason()), holder.get() + " cannot serve the VIP"))
                 .orElse(Word.yes("Healthy", ""));
     }
 
@@ -285,7 +321,7 @@ final class Statuses {
                         + (finding.nextStep().isEmpty() ? "" : ". Next step: " + finding.nextStep()))
                 .collect(Collectors.joining("\n"));
         return Word.no(
-                Eligibility.camelCase(findings.getFirst().code()),
+                camelCase(findings.getFirst().code()),
                 shown
                         + (findings.size() > FINDINGS_SHOWN
                                 ? "\nTo see all findings, run 'quorumvip status' in an agent Pod"
@@ -294,7 +330,7 @@ final class Statuses {
 
     private static Word conflict(Optional<VipStatus> told) {
         return told.flatMap(status -> Optional.ofNullable(status.addressConflict()))
-                .map(conflict -> Word.yes(Eligibility.camelCase(conflict.occasion()), text(conflict)))
+                .map(conflict -> Word.yes(camelCase(conflict.occasion()), text(conflict)))
                 .orElse(Word.no("NoConflict", ""));
     }
 

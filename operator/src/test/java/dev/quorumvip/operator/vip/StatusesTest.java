@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Obstacle;
+import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
@@ -19,6 +21,7 @@ import dev.quorumvip.api.VipTransition;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.LastSeen;
+import dev.quorumvip.crd.NodeStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
@@ -28,6 +31,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -125,6 +129,34 @@ class StatusesTest {
                 ACCEPTED);
 
         assertThat(said(status, ConditionType.READY)).isEqualTo("False NoEligibleNode");
+    }
+
+    @Test
+    void showsTheAgentsObstaclesAndDerivesNoneOfItsOwn() {
+        VipStatus plain = told("web", VipState.UNASSIGNED, null);
+        Map<String, Set<Obstacle>> obstacles =
+                Map.of("n1", Set.of(Obstacle.NOT_LISTED), "n2", Set.of(Obstacle.CUT_OFF));
+        VipStatus vip = new VipStatus(
+                plain.name(),
+                plain.revision(),
+                plain.addresses(),
+                plain.spec(),
+                plain.state(),
+                null,
+                false,
+                List.of(),
+                null,
+                List.of(),
+                null,
+                0,
+                null,
+                ObstacleStatus.of(obstacles));
+
+        VirtualIPStatus status = of(confirmed(TWO, vip), ACCEPTED);
+
+        assertThat(status.eligibleNodes()).isEmpty();
+        assertThat(status.nodes()).map(NodeStatus::reasons).containsExactly(List.of("NotListed"), List.of("CutOff"));
+        assertThat(said(status, ConditionType.READY)).isEqualTo("False CutOff");
     }
 
     @Test

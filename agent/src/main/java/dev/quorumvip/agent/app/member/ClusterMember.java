@@ -12,14 +12,13 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
-import dev.quorumvip.agent.placement.FailureMemory;
+import dev.quorumvip.agent.placement.Eligibility;
 import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.placement.MemberMessenger;
-import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.Departure;
-import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.AnswerGaps;
 import dev.quorumvip.agent.quorum.session.RenewalPace;
@@ -33,8 +32,8 @@ import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.DefinitionsFeed;
-import dev.quorumvip.agent.status.FindingExchange;
 import dev.quorumvip.agent.status.MemberFacts;
+import dev.quorumvip.agent.status.catalogue.ToleranceText;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;
@@ -95,11 +94,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final JoinHandler joins;
     private final Departure departure;
     private final DefinitionsFeed definitions;
-    private final FindingExchange findings;
-    private final PeerEligibility peerAbilities = new PeerEligibility();
+
     private final RenewalPace renewals;
     private final Alarm heartbeats;
-    private final PeerView peers = new PeerView();
+    private final NodeTable peers;
     private final AnswerGaps answerGaps = new AnswerGaps();
     private Optional<PortWatch> ports = Optional.empty();
 
@@ -126,6 +124,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
         this.heartbeats = new Alarm(parts.loop(), (LeaseWork) this::paceHeartbeats);
         Duration lease = parts.timing().leaseDuration();
+        this.peers = new NodeTable(lease);
         this.leader = new LeaderController(
                 self,
                 parts.loop(),
@@ -134,7 +133,6 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.consensus(),
                 parts.leaseVoter(),
                 peers,
-                peerAbilities,
                 lease.multipliedBy(2),
                 lease,
                 parts.voterRules(),
@@ -152,7 +150,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         this.messenger = new MemberMessenger(
                 clusterId, parts, session, leader, this::level, message -> received(self, parts.address(), message));
         this.holder = new LocalHolder(parts, session, messenger, this::level, owner);
-        this.findings = new FindingExchange(clusterId);
+
         this.definitions = new DefinitionsFeed(
                 self,
                 parts.loop(),
@@ -200,7 +198,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.loop(),
                 parts.outbox(),
                 connector,
-                new TestedLinks(parts, this, leader.membership(), raftRuns));
+                new TestedLinks(parts, this, messenger, leader.membership(), raftRuns));
         ports = Optional.of(watch);
         leader.membership().use(watch);
         leader.timings()
@@ -235,8 +233,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             when !renew.session().node().equals(sender) ->
                 LOG.atWarn().addKeyValue("node", sender).log("a node tried to renew another node's session");
             case Message.Renew renew -> {
-                boolean eligibilityChanged =
-                        peers.heard(renew, from, parts.loop().now());
+                boolean changed = peers.heard(renew, from, parts.loop().now());
                 session.views().heard(renew);
                 Optional<NodeId> leads = messenger.knownLeader();
                 session.views()
@@ -250,7 +247,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                                 known -> parts.leaseVoter().renew(renew, known, reply -> messenger.send(from, reply)));
                 leader.renewed(renew);
                 ports.ifPresent(watch -> watch.renewed(sender));
-                if (eligibilityChanged) {
+                if (changed && session.voters().contains(sender)) {
+                    messenger.reporter().repeat(); // it may have restarted
+                }
+                if (changed) {
                     leader.eligibilityChanged(renew);
                 }
                 if (!leader.leading() && leads.equals(Optional.of(sender))) {
@@ -261,7 +261,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 session.answered(sender, ack);
                 leader.acknowledged(sender, ack);
                 if (ack.known().member() == Message.MemberState.UNKNOWN) {
-                    holder.listAgain(); // a voter keeps only the reports of those that are members in its replica
+                    holder.listAgain(); // the voter is new, or has restarted
                 }
                 if (session.allAcknowledged()) {
                     renewals.answered(leader.leading());
@@ -273,25 +273,25 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             case Message.Close close -> leader.askedToClose(sender, close, reply -> messenger.send(from, reply));
             case Message.CloseReply reply -> leader.closeAnswered(sender, reply);
             case Message.Released released -> leader.released(sender, released);
-            case Message.Abilities said -> abilitiesHeard(sender, said);
-            case Message.Timings timings -> leader.timings().took(sender, timings);
-            case Message.Downtimes said -> leader.timings().wereDown(sender, said);
-            case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
-            case Message.Segments said -> {
-                if (peerAbilities.segments().heard(sender, said, parts.loop().now()) && leader.leading()) {
+            case Message.SessionReport report -> {
+                if (report.session().node().equals(sender)
+                        && peers.heard(report, parts.loop().now())
+                        && leader.leading()) {
                     leader.tick();
                 }
             }
-            case Message.Strays strays ->
-                peers.heard(sender, strays, parts.loop().now());
-            case Message.Findings said ->
-                findings.heard(sender, said, parts.loop().now());
+            case Message.Timings timings -> leader.timings().took(sender, timings);
+            case Message.Downtimes said -> leader.timings().wereDown(sender, said);
+            case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
             case Message.Settle settle -> parts.leaseVoter().settle(settle, reply -> messenger.send(from, reply));
             case Message.SettleReply reply -> leader.settleAnswered(sender, reply);
             case Message.SettleNotice notice -> leader.settleAnnounced(sender, notice);
             case Message.Stopping stopping -> departure.asked(sender, from, stopping);
             case Message.StoppingReply reply -> departure.answered(sender, reply);
-            case Message.PortTest test -> ports.ifPresent(watch -> watch.received(sender, test));
+            case Message.Probe probe -> ports.ifPresent(watch -> watch.probed(sender, probe));
+            case Message.ProbeReply reply -> ports.ifPresent(watch -> watch.answered(sender, reply));
+            case Message.Unreachable report ->
+                peers.heard(sender, report, parts.loop().now());
             case Message.AboutClients about -> holder.connections().received(sender, from, about.body());
             case Message.AskLevel ask -> {
                 messenger.askedForLevel(sender);
@@ -325,7 +325,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         ClusterState state = parts.consensus().applied().state();
         long now = parts.loop().now();
         return state.founded() && (state.isVoter(self) || leader.leading()) && session.confirmedAt(now)
-                ? Optional.of(leader.membership().failureTolerance(state, now))
+                ? Optional.of(ToleranceText.of(leader.membership().failureTolerance(state, now)))
                 : Optional.empty();
     }
 
@@ -355,8 +355,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         lastSeen = applied.state();
         parts.metrics().settling(lastSeen.settling().isPresent());
         holder.observe(changes);
-        peers.retain(applied.state().members().keySet());
-        peerAbilities.retain(applied.state().members().keySet());
+        peers.observe(applied.state());
         definitions.observe(applied.state());
         holder.observe(applied.state());
         leader.tick();
@@ -385,26 +384,13 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     @Override
-    public PeerEligibility peerAbilities() {
-        return peerAbilities;
-    }
-
-    @Override
-    public FindingExchange findings() {
-        return findings;
-    }
-
-    @Override
     public void tellFindings(List<Finding> own) {
-        if (level().covers(FeatureLevel.THIRD)) {
-            messenger.tellFindings(
-                    open -> findings.toSend(open, own, parts.loop().now()));
-        }
+        messenger.tellFindings(own);
     }
 
     @Override
-    public FailureMemory failures() {
-        return leader.failures();
+    public Eligibility eligibility(ClusterState state, Duration heardSpan, long now) {
+        return leader.eligibility(state, heardSpan, now);
     }
 
     @Override
@@ -418,7 +404,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     @Override
-    public PeerView peers() {
+    public NodeTable peers() {
         return peers;
     }
 
@@ -443,6 +429,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     @Override
     public void renewing(Message.Renew renew) {
         peers.heard(renew, parts.address(), parts.loop().now());
+        messenger.reporter().renewing(renew.session().epoch(), level());
         session.views().heard(renew);
     }
 
@@ -484,14 +471,6 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             holder.keeper().letGoAll("this node was removed from the cluster");
             owner.removed();
         });
-    }
-
-    private void abilitiesHeard(NodeId sender, Message.Abilities said) {
-        if (said.session().node().equals(sender)
-                && peerAbilities.heard(said, parts.loop().now())
-                && leader.leading()) {
-            leader.tick();
-        }
     }
 
     private void renew(boolean calm) {

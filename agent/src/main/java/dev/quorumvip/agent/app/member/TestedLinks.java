@@ -3,17 +3,24 @@ package dev.quorumvip.agent.app.member;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.placement.MemberMessenger;
 import dev.quorumvip.agent.quorum.membership.MembershipController;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** The links that a member tests: a voter those to all members, any other node those to the voters. */
-record TestedLinks(AgentParts parts, ClusterMember member, MembershipController membership, BooleanSupplier raftRuns)
+record TestedLinks(
+        AgentParts parts,
+        ClusterMember member,
+        MemberMessenger messenger,
+        MembershipController membership,
+        BooleanSupplier raftRuns)
         implements PortWatch.Cluster {
     @Override
     public Map<NodeId, ClusterAddress> targets() {
@@ -27,8 +34,13 @@ record TestedLinks(AgentParts parts, ClusterMember member, MembershipController 
     }
 
     @Override
-    public Set<NodeId> voters() {
-        return member.session().voters().members().keySet();
+    public void report(Message.Unreachable ports, Predicate<NodeId> readers) {
+        messenger.tellPorts(ports, readers);
+    }
+
+    @Override
+    public FeatureLevel level() {
+        return member.level();
     }
 
     @Override

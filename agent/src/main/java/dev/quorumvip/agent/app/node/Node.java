@@ -78,7 +78,12 @@ public final class Node implements NodeWiring<ClusterMember> {
 
     /** See {@link NodeHost#raftPortsAreOpen}. */
     public boolean raftPortsAreOpen() {
-        return assembly.member().map(member -> PortReport.of(member, List.of())).orElse(List.of()).stream()
+        return assembly
+                .member()
+                .map(member ->
+                        PortReport.of(member, List.of(), assembly.parts().loop().now()))
+                .orElse(List.of())
+                .stream()
                 .noneMatch(blocked -> blocked.protocol().equals(PortWatch.Protocol.TCP.name()));
     }
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.finding;
 
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.api.AddressConflictStatus;
+import dev.quorumvip.api.Obstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public sealed interface VipTrouble {
     /** @param own why the holder itself cannot serve the VIP */
     record Stays(String holder, Stay stay, Optional<Obstacle> own, Map<Obstacle, List<String>> others)
             implements VipTrouble {}
+
+    /** No other machine answers the holder on the VIP's segment, and no other member is known to be better. */
+    record ReachUnknown(String holder, Obstacle obstacle) implements VipTrouble {}
 
     record NoStandby(String holder) implements VipTrouble {}
 

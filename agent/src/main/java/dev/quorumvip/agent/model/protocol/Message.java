@@ -48,6 +48,11 @@ public sealed interface Message {
         UUID clusterId();
     }
 
+    /** A report of a node about itself, which ends with its session. */
+    sealed interface SessionReport extends InCluster {
+        SessionId session();
+    }
+
     /**
      * A node asks a voter to acknowledge its session.
      *
@@ -285,7 +290,7 @@ public sealed interface Message {
             int pages,
             long upTo,
             List<Inability> inabilities)
-            implements InCluster {
+            implements SessionReport {
         /** The largest number of pages. */
         public static final int MOST_PAGES = 255;
 
@@ -383,7 +388,7 @@ public sealed interface Message {
      * A node tells the voters which addresses of VIPs are on its interfaces without an agent having added them, so that
      * the status can show where. It is repeated regularly, because it may be lost.
      */
-    record Strays(UUID clusterId, SessionId session, List<Stray> strays) implements InCluster {
+    record Strays(UUID clusterId, SessionId session, List<Stray> strays) implements SessionReport {
         public Strays {
             strays = List.copyOf(strays);
         }
@@ -397,10 +402,9 @@ public sealed interface Message {
     record Stray(VipAddress address, String interfaceName) {}
 
     /**
-     * A node tells the voters whether it reaches the segments of VIPs, for their placement. It is repeated several times a
-     * second. From feature level 3.
+     * A node tells the voters whether it reaches the segments of VIPs, for their placement. From feature level 3.
      */
-    record Segments(UUID clusterId, SessionId session, List<SegmentReach> segments) implements InCluster {
+    record Segments(UUID clusterId, SessionId session, List<SegmentReach> segments) implements SessionReport {
         public Segments {
             segments = List.copyOf(segments);
         }
@@ -457,21 +461,21 @@ public sealed interface Message {
      */
     record StoppingReply(UUID clusterId, boolean stays, boolean dismissed) implements InCluster {}
 
-    /** A message of the test whether members reach each other's cluster ports. */
-    sealed interface PortTest extends InCluster {}
-
     /** Asks for a {@link ProbeReply}. It is sent from another port than {@code replyTo}, the sender's cluster port. */
-    record Probe(UUID clusterId, ClusterAddress replyTo) implements PortTest {}
+    record Probe(UUID clusterId, ClusterAddress replyTo) implements InCluster {}
 
     /**
      * The answer to {@link Probe}.
      *
      * @param listening whether the sender listens on its TCP port. It does not while its Raft peer starts
      */
-    record ProbeReply(UUID clusterId, boolean listening) implements PortTest {}
+    record ProbeReply(UUID clusterId, boolean listening) implements InCluster {}
 
-    /** A node tells the voters which running members it cannot reach, by protocol. It is repeated while there are any. */
-    record Unreachable(UUID clusterId, List<NodeId> tcp, List<NodeId> udp) implements PortTest {
+    /**
+     * A node tells the voters which members it cannot reach, by protocol. Below feature level 4 it lists only those
+     * that it sees running.
+     */
+    record Unreachable(UUID clusterId, List<NodeId> tcp, List<NodeId> udp) implements InCluster {
         public Unreachable {
             tcp = List.copyOf(tcp);
             udp = List.copyOf(udp);
@@ -487,7 +491,7 @@ public sealed interface Message {
      * @param finding without its subject, which is the sender; empty if the node has none
      */
     record Findings(UUID clusterId, SessionId session, int count, int index, Optional<Finding> finding)
-            implements InCluster {
+            implements SessionReport {
         /** Longer texts are cut to this many bytes of UTF-8. */
         public static final int LONGEST_TEXT = 400;
 

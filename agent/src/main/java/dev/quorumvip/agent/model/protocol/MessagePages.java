@@ -3,6 +3,7 @@ package dev.quorumvip.agent.model.protocol;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message.Abilities;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.Findings;
 import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
@@ -13,12 +14,15 @@ import dev.quorumvip.agent.model.protocol.Message.Segments;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Strays;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
+import dev.quorumvip.api.Finding;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /**
  * Divides lists that may not fit one datagram into pages. Each message contains the next page, so that all entries are
@@ -67,6 +71,9 @@ public final class MessagePages {
 
     /** How many {@link Message.Timings#timings() timings} fit one message. */
     public static final int MAX_TIMINGS = (MessageCodec.MAX_BYTES - LIST_BYTES) / TIMING_BYTES;
+
+    private static final int MOST_FINDINGS = 16;
+    private static final String CUT = " ... (cut)";
 
     private MessagePages() {}
 
@@ -119,6 +126,34 @@ public final class MessagePages {
         return cut(all, FieldWriter::stray, MessageCodec.MAX_BYTES - LIST_BYTES).stream()
                 .map(page -> new Strays(clusterId, session, page))
                 .toList();
+    }
+
+    /** A node's first findings, one in each message; one message if it has none. Its own status has the rest. */
+    public static List<Findings> findings(UUID clusterId, SessionId session, List<Finding> all) {
+        List<Finding> first =
+                all.stream().limit(MOST_FINDINGS).map(MessagePages::fitted).toList();
+        return IntStream.range(0, Math.max(1, first.size()))
+                .mapToObj(i -> new Findings(
+                        clusterId,
+                        session,
+                        first.size(),
+                        i,
+                        first.stream().skip(i).findFirst()))
+                .toList();
+    }
+
+    private static Finding fitted(Finding finding) {
+        return Finding.of(finding.severity(), finding.code(), fitted(finding.cause()), fitted(finding.nextStep()))
+                .forVips(finding.vips().size() > Findings.MOST_VIPS ? List.of() : finding.vips());
+    }
+
+    /** Also replaces half characters, which a program's shortened output may end in. */
+    private static String fitted(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        // Two bytes are left for the replacement of a character that is cut.
+        return bytes.length <= Findings.LONGEST_TEXT
+                ? new String(bytes, StandardCharsets.UTF_8)
+                : new String(bytes, 0, Findings.LONGEST_TEXT - CUT.length() - 2, StandardCharsets.UTF_8) + CUT;
     }
 
     /** Whether a node reaches segments, in as many messages as needed. */

@@ -25,8 +25,6 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out which VIPs this node can serve, by their health checks, interfaces and timing, and tells the voters.
- *
- * <p>It reports changes immediately, again a little later in case the datagram was lost, and then every second.
  */
 public final class EligibilityReporter {
     private static final Logger LOG = LoggerFactory.getLogger(EligibilityReporter.class);
@@ -37,8 +35,8 @@ public final class EligibilityReporter {
     /** How long to wait for more events, because binding many VIPs causes many. */
     private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
 
-    private static final Duration SAY_AGAIN = Duration.ofSeconds(1);
-    private static final Duration SAY_SOON_AGAIN = Duration.ofMillis(100);
+    /** How often the interfaces are checked, in case an event was missed. */
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     /** Runs health checks, and reports changes with {@link EligibilityReporter#healthChanged}. */
     @FunctionalInterface
@@ -68,7 +66,7 @@ public final class EligibilityReporter {
     private final Checks checks;
     private final Interfaces interfaces;
     private final Voters voters;
-    private final Alarm again;
+
     private final Alarm look;
     private final Map<String, VipHealth> health = new HashMap<>();
     private final Map<String, Long> failingSince = new HashMap<>();
@@ -93,7 +91,7 @@ public final class EligibilityReporter {
         this.checks = checks;
         this.interfaces = interfaces;
         this.voters = voters;
-        this.again = new Alarm(loop, this::sayAgain);
+
         this.look = new Alarm(loop, this::look);
     }
 
@@ -226,14 +224,14 @@ public final class EligibilityReporter {
         return passing;
     }
 
-    /** A new session has begun, in which nothing was reported yet. */
-    public void sessionOpened() {
-        changed();
-    }
-
+    /** Reports nothing until a VIP needs a report. */
     private void changed() {
-        sequence++;
-        say(SAY_SOON_AGAIN);
+        if (sequence > 0
+                || definitions.values().stream().anyMatch(d -> d.definition().needsEligibility())) {
+            List<Inability> inabilities = new ArrayList<>();
+            definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
+            voters.tell(++sequence, newest, inabilities);
+        }
     }
 
     private void look() {
@@ -242,18 +240,13 @@ public final class EligibilityReporter {
         }
     }
 
-    /** Repeats the report. It also checks the interfaces, in case an event was missed. */
-    private void sayAgain() {
-        if (missesOthers()) {
-            changed();
-        } else {
-            say(SAY_AGAIN);
-        }
-    }
-
     /** Checks the interfaces. Returns true if they are missing for other VIPs than before. */
     private boolean missesOthers() {
-        Set<String> now = choosy.isEmpty() ? Set.of() : Set.copyOf(interfaces.missingFor(choosy));
+        Set<String> now = Set.of();
+        if (!choosy.isEmpty()) {
+            look.within(LOOK_AGAIN);
+            now = Set.copyOf(interfaces.missingFor(choosy));
+        }
         if (now.equals(nowhere)) {
             return false;
         }
@@ -263,17 +256,6 @@ public final class EligibilityReporter {
                 .log("the list of VIPs that have no usable interface on this node has changed");
         nowhere = now;
         return true;
-    }
-
-    /** Sends a report, unless no VIP needs one. */
-    private void say(Duration nextWithin) {
-        if (definitions.values().stream().noneMatch(d -> d.definition().needsEligibility())) {
-            return;
-        }
-        List<Inability> inabilities = new ArrayList<>();
-        definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
-        voters.tell(sequence, newest, inabilities);
-        again.within(nextWithin);
     }
 
     private Optional<Inability> inability(String name, Defined defined) {

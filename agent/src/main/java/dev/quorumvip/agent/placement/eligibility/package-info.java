@@ -1,6 +1,6 @@
 /**
  * Which VIPs a node could serve, by their health checks, interfaces and timing. {@link EligibilityReporter} finds out for this node
- * and tells the voters; {@link PeerEligibility} keeps what each node has said.
+ * and reports it.
  */
 @NullMarked
 package dev.quorumvip.agent.placement.eligibility;

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
@@ -29,7 +30,7 @@ public final class FeatureLevels {
     private final AgentLoop loop;
     private final Outbox outbox;
     private final Consensus consensus;
-    private final PeerView peers;
+    private final NodeTable peers;
     private final Duration liveSpan;
     private final LevelWatch watch;
     private boolean proposing;
@@ -39,7 +40,7 @@ public final class FeatureLevels {
             AgentLoop loop,
             Outbox outbox,
             Consensus consensus,
-            PeerView peers,
+            NodeTable peers,
             Duration liveSpan,
             Duration downgradeWindow,
             BooleanSupplier restarted) {

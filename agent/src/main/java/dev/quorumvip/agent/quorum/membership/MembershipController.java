@@ -12,11 +12,11 @@ import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
-import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class MembershipController {
     private final AgentLoop loop;
     private final Outbox outbox;
     private final Consensus consensus;
-    private final PeerView peers;
+    private final NodeTable peers;
     private final LeaseVoter ownVoter;
     private final FeatureLevels levels;
     private final StoppingNodes stopping;
@@ -69,7 +69,7 @@ public final class MembershipController {
             AgentLoop loop,
             Outbox outbox,
             Consensus consensus,
-            PeerView peers,
+            NodeTable peers,
             LeaseVoter ownVoter,
             FeatureLevels levels,
             SuccessorChooser successors,
@@ -234,7 +234,7 @@ public final class MembershipController {
         }
     }
 
-    /** From now on, members whose ports are blocked get no vote, and do not count as healthy. */
+    /** From now on, members whose ports are blocked get no vote. */
     public void use(PortWatch watch) {
         ports = Optional.of(watch);
     }
@@ -280,15 +280,13 @@ public final class MembershipController {
     }
 
     /** How many failures the cluster survives, as this voter sees it. */
-    public FailureTolerance failureTolerance(ClusterState state, long now) {
-        Set<NodeId> healthy = running(now);
-        ports.ifPresent(watch -> watch.blocked().stream()
-                .filter(port -> port.protocol() == PortWatch.Protocol.TCP && state.isVoter(port.from()))
-                .forEach(port -> healthy.remove(port.to())));
+    public Tolerance failureTolerance(ClusterState state, long now) {
         return new QuorumHealth(
                         state,
                         consensus.raftMembers().keySet(),
-                        healthy,
+                        peers.live(liveSpan, now).keySet(),
+                        stopping.all(),
+                        peers.ports(now),
                         peers.eligible(liveSpan, now),
                         changing(state, now),
                         voterRules.most())

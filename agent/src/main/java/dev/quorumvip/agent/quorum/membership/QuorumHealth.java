@@ -1,93 +1,144 @@
 package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
-import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.agent.quorum.membership.Tolerance.Cause;
+import dev.quorumvip.agent.quorum.membership.Tolerance.Limit;
+import dev.quorumvip.agent.quorum.nodes.NodeTable.PortResults;
+import dev.quorumvip.agent.quorum.reach.PortWatch.Blocked;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Calculates how many failures the cluster survives. After them it must still have a majority of the voters, a majority of
- * the Raft group, enough former voters to settle the last change, and a member that can hold VIPs.
+ * the Raft group, enough former voters to settle the last change, and a member that can hold VIPs. Only members
+ * that are known to reach each other count.
  *
  * @param raft the members of the Raft group
- * @param healthy members that answer, can be reached, and are not stopping
+ * @param live members that answer
+ * @param stopping members whose agents are stopping
  * @param eligible members that report that they can hold VIPs
  * @param changing whether the voters are being changed, or are about to be
  */
 record QuorumHealth(
-        ClusterState state, Set<NodeId> raft, Set<NodeId> healthy, Set<NodeId> eligible, boolean changing, int most) {
+        ClusterState state,
+        Set<NodeId> raft,
+        Set<NodeId> live,
+        Set<NodeId> stopping,
+        PortResults ports,
+        Set<NodeId> eligible,
+        boolean changing,
+        int most) {
 
-    FailureTolerance tolerance() {
-        VoterSet voters = state.voters().orElseThrow();
-        int ofQuorum = Math.min(beyondMajority(voters.members().keySet()), beyondMajority(raft));
+    Tolerance tolerance() {
+        Set<NodeId> healthy = connected();
+        Tolerance atBest = tolerance(healthy);
+        int certain = healthy.removeAll(ports.untested()) ? tolerance(healthy).failures() : atBest.failures();
+        return certain == atBest.failures()
+                ? atBest
+                : new Tolerance(
+                        certain,
+                        true,
+                        Optional.of(limit(Cause.LINKS_UNTESTED, List.of())).filter(any -> certain == 0));
+    }
+
+    /**
+     * The running members without those that break the most links, until all remaining links work. A blocked link between a
+     * voter and another member counts against the other member.
+     */
+    private Set<NodeId> connected() {
+        Set<NodeId> connected = new HashSet<>(live);
+        connected.removeAll(stopping);
+        List<Blocked> broken = new ArrayList<>(ports.blocked());
+        while (true) {
+            broken.removeIf(link -> !connected.contains(link.from()) || !connected.contains(link.to()));
+            if (broken.isEmpty()) {
+                return connected;
+            }
+            List<NodeId> voters = broken.stream()
+                    .filter(link -> state.isVoter(link.from()) && state.isVoter(link.to()))
+                    .flatMap(link -> Stream.of(link.to(), link.from()))
+                    .toList();
+            if (voters.isEmpty()) {
+                broken.forEach(link -> connected.remove(state.isVoter(link.to()) ? link.from() : link.to()));
+            } else {
+                connected.remove(Collections.max(voters, Comparator.comparing(n -> Collections.frequency(voters, n))));
+            }
+        }
+    }
+
+    private Tolerance tolerance(Set<NodeId> healthy) {
+        Set<NodeId> voters = state.voters().orElseThrow().members().keySet();
+        int failures = Math.min(beyondMajority(voters, healthy), beyondMajority(raft, healthy));
         if (state.settling().isPresent()) {
             Set<NodeId> former = state.settling().get().members().keySet();
-            ofQuorum = Math.min(ofQuorum, healthyAmong(former) - Math.ceilDiv(former.size(), 2));
+            failures = Math.min(failures, among(former, healthy) - Math.ceilDiv(former.size(), 2));
         }
-        if (ofQuorum <= 0) {
-            return new FailureTolerance(0, changing, quorumAdvice(voters));
+        if (failures <= 0) {
+            return new Tolerance(0, changing, Optional.of(ofQuorum(healthy)));
         }
+        List<NodeId> holders = staying(m -> healthy.contains(m.id()) && eligible.contains(m.id()) && !m.drained());
         if (state.vips().isEmpty()) {
-            return new FailureTolerance(ofQuorum, changing, null);
+            return new Tolerance(failures, changing, Optional.empty());
         }
-        List<String> holders = state.members().values().stream()
-                .filter(m -> healthy.contains(m.id()) && eligible.contains(m.id()) && !m.drained() && !m.leaving())
-                .map(Member::name)
-                .toList();
         return holders.size() > 1
-                ? new FailureTolerance(Math.min(ofQuorum, holders.size() - 1), changing, null)
-                : new FailureTolerance(
-                        0,
-                        changing,
-                        (holders.isEmpty() ? "no member" : "only node " + holders.getFirst())
-                                + " can hold virtual IPs. Undrain a member, repair a member's interface, or add a machine");
+                ? new Tolerance(Math.min(failures, holders.size() - 1), changing, Optional.empty())
+                : new Tolerance(0, changing, Optional.of(limit(Cause.TOO_FEW_HOLDERS, holders)));
     }
 
-    private int beyondMajority(Set<NodeId> group) {
-        return healthyAmong(group) - (group.size() / 2 + 1);
+    private static int beyondMajority(Set<NodeId> group, Set<NodeId> healthy) {
+        return among(group, healthy) - (group.size() / 2 + 1);
     }
 
-    private int healthyAmong(Set<NodeId> group) {
+    private static int among(Set<NodeId> group, Set<NodeId> healthy) {
         return (int) group.stream().filter(healthy::contains).count();
     }
 
-    private String quorumAdvice(VoterSet voters) {
-        List<NodeId> staying = state.members().values().stream()
-                .filter(m -> !m.leaving())
-                .map(Member::id)
-                .toList();
-        List<NodeId> missing =
-                staying.stream().filter(n -> !healthy.contains(n)).toList();
-        List<NodeId> drained = staying.stream()
-                .filter(n -> state.member(n).orElseThrow().drained())
-                .toList();
-        String only = voters.members().size() == 1 ? names(voters.members().keySet()) + " is the only voter; " : "";
+    private Limit ofQuorum(Set<NodeId> healthy) {
+        List<NodeId> all = staying(m -> true);
         if (changing) {
-            return "the voters are being changed; wait until the change is complete";
+            return limit(Cause.VOTERS_CHANGING, List.of());
         } else if (most == 1) {
-            return only + "raise --max-voters to 3 or more on all agents";
-        } else if (staying.size() < 3) {
-            return only + "add " + (staying.size() == 2 ? "a third machine" : "two more machines")
-                    + " with 'quorumvip members add'. One of the three machines may be a witness";
-        } else if (!missing.isEmpty()) {
-            return names(missing)
-                    + " cannot be reached. Start the agent there and open its cluster port. Alternatively, add a machine";
-        } else if (!drained.isEmpty()) {
-            return only + "undrain " + names(drained) + ", or add machines";
+            return limit(Cause.ONE_VOTER_ALLOWED, List.of());
+        } else if (all.size() < 3) {
+            return limit(Cause.TOO_FEW_MEMBERS, all);
         }
-        return only + "check the leader's log to find out why no other member becomes a voter";
+        return Stream.of(
+                        limit(Cause.SILENT, staying(m -> !live.contains(m.id()))),
+                        limit(Cause.STOPPING, staying(m -> stopping.contains(m.id()))),
+                        limit(Cause.BLOCKED, staying(m -> !healthy.contains(m.id()))),
+                        limit(Cause.DRAINED, staying(Member::drained)))
+                .filter(limit -> !limit.nodes().isEmpty())
+                .findFirst()
+                .orElseGet(() -> limit(Cause.UNEXPLAINED, List.of()));
     }
 
-    private String names(Collection<NodeId> nodes) {
-        return (nodes.size() == 1 ? "node " : "nodes ")
-                + nodes.stream()
-                        .map(n -> state.member(n).map(Member::name).orElse(n.toString()))
-                        .sorted()
-                        .collect(Collectors.joining(", "));
+    private List<NodeId> staying(Predicate<Member> which) {
+        return state.members().values().stream()
+                .filter(m -> !m.leaving() && which.test(m))
+                .map(Member::id)
+                .toList();
+    }
+
+    private Limit limit(Cause cause, List<NodeId> nodes) {
+        List<String> voters = names(state.voters().orElseThrow().members().keySet());
+        return new Limit(cause, names(nodes), voters.stream().findFirst().filter(any -> voters.size() == 1));
+    }
+
+    private List<String> names(Collection<NodeId> nodes) {
+        return nodes.stream()
+                .flatMap(node -> state.member(node).stream())
+                .map(Member::name)
+                .sorted()
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,10 +24,10 @@ final class StoppingNodes {
 
     private record Report(long epoch, long firstAt, long lastAt) {}
 
-    private final PeerView peers;
+    private final NodeTable peers;
     private final Map<NodeId, Report> reports = new HashMap<>();
 
-    StoppingNodes(PeerView peers) {
+    StoppingNodes(NodeTable peers) {
         this.peers = peers;
     }
 

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Successors;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class SuccessorChooser {
     /** Refusals that are further apart have nothing to do with each other. A leader asks ten times as often. */
     private static final Duration LONGEST_GAP = Duration.ofMillis(200);
 
-    private final PeerView peers;
+    private final NodeTable peers;
     private final SessionAges ages;
     private final LinkLosses losses;
     private final Duration eligibleSpan;
@@ -61,7 +62,7 @@ public final class SuccessorChooser {
 
     private record Refusals(long firstAt, long lastAt) {}
 
-    public SuccessorChooser(PeerView peers, SessionAges ages, LinkLosses losses, Duration eligibleSpan) {
+    public SuccessorChooser(NodeTable peers, SessionAges ages, LinkLosses losses, Duration eligibleSpan) {
         this.peers = peers;
         this.ages = ages;
         this.losses = losses;

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.quorum.reach;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -15,16 +16,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tests the cluster ports of other members, TCP and UDP. Voters test all members, and the others test the voters, so each
- * link is tested in both directions. Failures are reported to the voters.
+ * link is tested in both directions. The results are reported to the voters.
  *
  * <p>Ordinary traffic does not show a closed port: a stateful firewall lets in whatever looks like an answer. So a test
  * opens a new connection, and sends its datagram from a new port. A port counts as blocked only if its agent is seen to run.
+ * From feature level 4, members that do not answer at all are reported too: another voter may see them run.
  */
 public final class PortWatch {
     private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
@@ -40,7 +43,6 @@ public final class PortWatch {
 
     private static final Duration WHEN_OPEN = Duration.ofSeconds(15);
     private static final Duration WHEN_CLOSED = Duration.ofSeconds(2);
-    private static final Duration REPORT_EXPIRES = Duration.ofSeconds(5);
 
     /** Two lists of this many nodes fit a datagram. */
     private static final int MOST_REPORTED = 64;
@@ -62,8 +64,10 @@ public final class PortWatch {
         /** The members to test, without this node. */
         Map<NodeId, ClusterAddress> targets();
 
-        /** The voters, which get the reports. */
-        Set<NodeId> voters();
+        /** Replaces this node's report to those voters that can read it. */
+        void report(Message.Unreachable ports, Predicate<NodeId> readers);
+
+        FeatureLevel level();
 
         /** Whether a datagram of this member has arrived just now. */
         boolean heard(NodeId node);
@@ -101,6 +105,14 @@ public final class PortWatch {
         /** False while the member is not known to read the datagram. */
         private boolean udpTested;
 
+        /** Whether there was ever a result, which may be that its agent is down. */
+        private boolean tested;
+
+        /** Whether the last test got no answer, and no other datagram arrived either. */
+        private boolean silent;
+
+        private boolean heard;
+
         private Target(ClusterAddress address, long now) {
             this.address = address;
             this.nextAt = now;
@@ -111,8 +123,6 @@ public final class PortWatch {
         }
     }
 
-    private record Report(Message.Unreachable ports, long at) {}
-
     private final NodeId self;
     private final ClusterAddress address;
     private final UUID clusterId;
@@ -121,12 +131,9 @@ public final class PortWatch {
     private final Connector connector;
     private final Cluster cluster;
     private final Map<NodeId, Target> targets = new TreeMap<>();
-    private final Map<NodeId, Report> reports = new TreeMap<>();
 
     /** Members that have tested this node, and so read the messages. */
     private final Set<NodeId> testers = new HashSet<>();
-
-    private boolean reported;
 
     /** @param address this node's cluster port */
     public PortWatch(
@@ -162,36 +169,27 @@ public final class PortWatch {
         }
     }
 
-    public void received(NodeId sender, Message.PortTest message) {
-        switch (message) {
-            case Message.Probe probe -> {
-                testers.add(sender);
-                outbox.send(probe.replyTo(), new Message.ProbeReply(clusterId, cluster.listening()));
-            }
-            case Message.ProbeReply reply -> {
-                Target target = targets.get(sender);
-                if (target != null && target.testing) {
-                    target.answered = true;
-                    target.starting |= !reply.listening();
-                    finishIfOpen(sender, target);
-                }
-            }
-            case Message.Unreachable ports -> reports.put(sender, new Report(ports, loop.now()));
+    public void probed(NodeId sender, Message.Probe probe) {
+        testers.add(sender);
+        outbox.send(probe.replyTo(), new Message.ProbeReply(clusterId, cluster.listening()));
+    }
+
+    public void answered(NodeId sender, Message.ProbeReply reply) {
+        Target target = targets.get(sender);
+        if (target != null && target.testing) {
+            target.answered = true;
+            target.starting |= !reply.listening();
+            finishIfOpen(sender, target);
         }
     }
 
-    /** The blocked ports that this node has found, and those that others have reported to it. */
+    /** The blocked ports that this node has found. */
     public List<Blocked> blocked() {
         List<Blocked> blocked = new ArrayList<>();
         for (Protocol protocol : Protocol.values()) {
-            own(protocol).forEach(to -> blocked.add(new Blocked(self, to, protocol)));
+            targetsThat(target -> target.isBlocked(protocol))
+                    .forEach(to -> blocked.add(new Blocked(self, to, protocol)));
         }
-        long now = loop.now();
-        reports.values().removeIf(report -> now - report.at > REPORT_EXPIRES.toNanos());
-        reports.forEach((from, report) -> {
-            report.ports.tcp().forEach(to -> blocked.add(new Blocked(from, to, Protocol.TCP)));
-            report.ports.udp().forEach(to -> blocked.add(new Blocked(from, to, Protocol.UDP)));
-        });
         return blocked;
     }
 
@@ -219,6 +217,12 @@ public final class PortWatch {
         targets.keySet().retainAll(wanted.keySet());
         wanted.forEach((node, where) -> {
             Target target = targets.computeIfAbsent(node, n -> new Target(where, now));
+            boolean heard = cluster.heard(node);
+            if (heard != target.heard) {
+                target.heard = heard;
+                target.silent = false;
+                target.nextAt = now;
+            }
             if (!target.testing && (now - target.nextAt >= 0 || isNew(node, target))) {
                 test(node, target);
             }
@@ -274,7 +278,10 @@ public final class PortWatch {
         target.tcpOpen &= !target.isBlocked(Protocol.TCP);
         List<Protocol> blocked = blockedOf(target);
         boolean suspect = target.tcpFailures + target.udpFailures > 0;
-        if (runs && (!suspect || !blocked.isEmpty())) {
+        boolean conclusive = !suspect || !blocked.isEmpty();
+        target.tested |= conclusive;
+        target.silent = !runs && !target.answered;
+        if (runs && conclusive) {
             target.decided = true;
             target.udpTested = reads(node);
         }
@@ -292,31 +299,32 @@ public final class PortWatch {
         } else if (runs && blocked.isEmpty() && !before.isEmpty()) {
             LOG.atInfo().addKeyValue("address", target.address).log("a member's cluster port can be reached again");
         }
+        report();
     }
 
     private static List<Protocol> blockedOf(Target target) {
         return List.of(Protocol.values()).stream().filter(target::isBlocked).toList();
     }
 
-    private List<NodeId> own(Protocol protocol) {
+    private List<NodeId> targetsThat(Predicate<Target> which) {
         return targets.entrySet().stream()
-                .filter(e -> e.getValue().isBlocked(protocol))
+                .filter(e -> which.test(e.getValue()))
                 .map(Map.Entry::getKey)
                 .limit(MOST_REPORTED)
                 .toList();
     }
 
-    /** Repeats the report while there is something in it, and sends one empty report after that. */
+    /** A member that is not listed counts as reached, so the report waits until all are tested. */
     private void report() {
-        Message.Unreachable ports = new Message.Unreachable(clusterId, own(Protocol.TCP), own(Protocol.UDP));
-        boolean any = !ports.tcp().isEmpty() || !ports.udp().isEmpty();
-        if (any || reported) {
-            targets.forEach((node, target) -> {
-                if (cluster.voters().contains(node) && reads(node)) {
-                    outbox.send(target.address, ports);
-                }
-            });
+        if (targets.values().stream().allMatch(target -> target.tested)) {
+            cluster.report(
+                    new Message.Unreachable(clusterId, unreached(Protocol.TCP), unreached(Protocol.UDP)), this::reads);
         }
-        reported = any;
+    }
+
+    /** Voters of 0.3.0 would blame a firewall for a silent member. */
+    private List<NodeId> unreached(Protocol protocol) {
+        return targetsThat(target ->
+                target.isBlocked(protocol) || (target.silent && cluster.level().covers(FeatureLevel.FOURTH)));
     }
 }

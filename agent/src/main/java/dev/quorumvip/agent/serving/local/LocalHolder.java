@@ -219,9 +219,10 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                 .isPresent();
     }
 
-    /** The next renewals list all held VIPs again, because a voter may have missed some. */
+    /** Sends the held VIPs and all reports again, because a voter may have missed some. */
     public void listAgain() {
         holdings.listAgain();
+        messenger.reporter().repeat();
     }
 
     public void observe(List<Changed> changes) {
@@ -309,7 +310,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         keeper.letGoAll("the session has ended");
         segment.clear();
         releases.forgetAll();
-        abilities.sessionOpened();
+
         segment.sessionOpened();
         takeovers.clear();
     }

@@ -19,6 +19,7 @@ public enum FindingCode {
     VIP_MOVING(Severity.WARNING),
     VIP_PAUSED(Severity.WARNING),
     VIP_STAYS(Severity.WARNING),
+    VIP_REACH_UNKNOWN(Severity.WARNING),
     NO_STANDBY(Severity.INFO),
     STANDBY_UNABLE(Severity.WARNING),
     HEALTH_CHECK_FAILS(Severity.WARNING),

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.status.catalogue;
 
-import dev.quorumvip.agent.model.finding.Obstacle;
+import dev.quorumvip.api.Obstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,14 +13,14 @@ public final class ObstacleText {
 
     /** The answer to a move that would not happen. */
     public static String refusedMove(String vip, boolean owned, String node, Obstacle obstacle) {
-        return "node " + node + " cannot hold virtual IP " + vip + " now: the node " + predicate(obstacle, 1) + ". "
+        return "node " + node + " cannot hold virtual IP " + vip + " now: the node " + obstacle.predicate(1) + ". "
                 + Names.capitalized(remedy(obstacle, List.of(node), new VipCommands(List.of(vip), owned)));
     }
 
     static String causes(Map<Obstacle, List<String>> obstacles) {
         return obstacles.entrySet().stream()
                 .map(entry -> Names.nodes(entry.getValue()) + " "
-                        + predicate(entry.getKey(), entry.getValue().size()))
+                        + entry.getKey().predicate(entry.getValue().size()))
                 .reduce((before, next) -> before + ". " + Names.capitalized(next))
                 .orElse("");
     }
@@ -32,64 +32,33 @@ public final class ObstacleText {
                 .collect(Collectors.joining(OR));
     }
 
-    /** What follows that many nodes as the subject of a sentence. */
-    static String predicate(Obstacle obstacle, int nodes) {
-        String is = nodes == 1 ? "is" : "are";
-        String has = nodes == 1 ? "has" : "have";
-        String does = nodes == 1 ? "does" : "do";
-        String s = nodes == 1 ? "s" : "";
-        return switch (obstacle) {
-            case Obstacle.Plain.SILENT -> does + " not answer";
-            case Obstacle.Plain.DRAINED -> is + " drained";
-            case Obstacle.NotListed(var listed) ->
-                is + " not in the virtual IP's list of nodes (" + String.join(", ", listed) + ")";
-            case Obstacle.Plain.NOT_SELECTED -> does + " not match the nodeSelector";
-            case Obstacle.Plain.INELIGIBLE ->
-                "cannot take virtual IPs (possible causes: witness role, shutdown, slow network, no usable interface)";
-            case Obstacle.Plain.UNCHECKED -> has + " no health check result yet";
-            case Obstacle.Plain.UNHEALTHY -> "fail" + s + " a health check";
-            case Obstacle.Plain.OTHER_TIMING -> "run" + s + " with a different failover profile";
-            case Obstacle.Plain.NO_INTERFACE ->
-                has + " no usable interface for the virtual IP (missing, down or without carrier)";
-            case Obstacle.Plain.CUT_OFF -> "cannot reach any other machine on the network segment";
-            case Obstacle.Plain.BIND_FAILED -> "could not bind the address";
-            case Obstacle.Plain.NO_BGP_SESSION -> has + " no established BGP session";
-            case Obstacle.Plain.NO_PROVIDER -> has + " no provider configured";
-            case Obstacle.Plain.PROVIDER_FAILING -> has + " a failing provider program, or the provider's API is down";
-            case Obstacle.Plain.SUBNET_ELSEWHERE ->
-                "lack" + s + " another virtual IP of the same /64, which the provider attaches as a whole";
-            case Obstacle.Plain.ADVERTISE_FAILED -> "could not advertise the address";
-            case Obstacle.Unrecognised(var reason) -> "report" + s + " " + reason;
-        };
-    }
-
     static String remedy(Obstacle obstacle, List<String> names, VipCommands commands) {
         String nodes = Names.nodes(names);
 
         return switch (obstacle) {
-            case Obstacle.Plain.SILENT -> "see what 'quorumvip status' says about " + nodes;
-            case Obstacle.Plain.DRAINED ->
-                "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
-            case Obstacle.NotListed _ -> "change the definition " + commands.byEditing();
-            case Obstacle.Plain.NOT_SELECTED -> "change the definition " + commands.byEditing();
-            case Obstacle.Plain.INELIGIBLE -> "run 'quorumvip doctor' on " + nodes;
-            case Obstacle.Plain.UNCHECKED -> "wait for the checks on " + nodes;
-            case Obstacle.Plain.UNHEALTHY -> "run 'quorumvip health' on " + nodes + ", and fix what it reports";
-            case Obstacle.Plain.OTHER_TIMING -> "change failover-profile on " + nodes;
-            case Obstacle.Plain.NO_INTERFACE ->
+            case LEAVING -> "add a member that can hold the virtual IP";
+            case OLDER_RELEASE -> "upgrade " + nodes;
+            case UNREPORTED, BACKING_OFF -> "if this persists, read the agent's log on " + nodes;
+            case ISOLATED -> "check the switch, and the switch port of " + nodes;
+            case REACH_UNKNOWN ->
+                "check the switch port of " + nodes + ", unless the network isolates the members from each other";
+            case NOT_LIVE -> "see what 'quorumvip status' says about " + nodes;
+            case DRAINED -> "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
+            case NOT_LISTED, NOT_SELECTED -> "change the definition " + commands.byEditing();
+            case NOT_READY -> "run 'quorumvip doctor' on " + nodes;
+            case UNCHECKED -> "wait for the checks on " + nodes;
+            case UNHEALTHY -> "run 'quorumvip health' on " + nodes + ", and fix what it reports";
+            case OTHER_TIMING -> "change failover-profile on " + nodes;
+            case NO_INTERFACE ->
                 "repair the interface on " + nodes + ", or exclude " + nodes + " from the virtual IP's nodes";
-            case Obstacle.Plain.CUT_OFF -> "check the switch port of " + nodes;
-            case Obstacle.Plain.NO_BGP_SESSION ->
+            case CUT_OFF -> "check the switch port of " + nodes;
+            case NO_BGP_SESSION ->
                 "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes
                         + ". If the session is established, check the link to the router";
-            case Obstacle.Plain.NO_PROVIDER ->
-                "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
-            case Obstacle.Plain.PROVIDER_FAILING ->
-                "look for 'the provider program failed' in the agent's log on " + nodes;
-            case Obstacle.Plain.SUBNET_ELSEWHERE ->
-                "put all addresses of the /64 into one virtual IP " + commands.byEditing();
-            case Obstacle.Plain.BIND_FAILED, Obstacle.Plain.ADVERTISE_FAILED -> "read the agent's log on " + nodes;
-            case Obstacle.Unrecognised _ -> "read the agent's log on " + nodes;
+            case NO_PROVIDER -> "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
+            case PROVIDER_FAILING -> "look for 'the provider program failed' in the agent's log on " + nodes;
+            case SUBNET_ELSEWHERE -> "put all addresses of the /64 into one virtual IP " + commands.byEditing();
+            case BIND_FAILED, ADVERTISE_FAILED, OTHER -> "read the agent's log on " + nodes;
         };
     }
 }

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.status.catalogue;
 
 import dev.quorumvip.agent.model.events.StayText;
-import dev.quorumvip.agent.model.finding.Obstacle;
 import dev.quorumvip.agent.model.finding.VipTrouble;
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +51,12 @@ final class VipSection {
                                         ? ""
                                         : ". " + Names.capitalized(ObstacleText.causes(stays.others()))),
                         advice(stays, commands));
+            case VipTrouble.ReachUnknown(var holder, var obstacle) ->
+                FindingCode.VIP_REACH_UNKNOWN.of(
+                        obstacle == Obstacle.ISOLATED ? Severity.WARNING : Severity.INFO,
+                        "clients may not reach " + Names.vips(vips) + " on node " + holder + ": the node "
+                                + obstacle.predicate(1),
+                        ObstacleText.remedy(obstacle, List.of(holder), commands));
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "
@@ -58,8 +64,7 @@ final class VipSection {
                         "to allow failover, change 'nodes' or 'nodeSelector' " + commands.byEditing());
             case VipTrouble.StandbyUnable(var node, var obstacle) ->
                 FindingCode.STANDBY_UNABLE.of(
-                        Names.vips(vips) + " cannot fail over to node " + node + ": the node "
-                                + ObstacleText.predicate(obstacle, 1),
+                        Names.vips(vips) + " cannot fail over to node " + node + ": the node " + obstacle.predicate(1),
                         ObstacleText.remedy(obstacle, List.of(node), commands));
             case VipTrouble.UnknownMembers(var list, var names) ->
                 FindingCode.UNKNOWN_MEMBER.of(
@@ -90,8 +95,7 @@ final class VipSection {
         Stay stay = stays.stay();
         List<String> steps = new ArrayList<>();
         if (stays.own().isPresent() || stay.despite() == TransitionReason.UNHEALTHY) {
-            steps.add(ObstacleText.remedy(
-                    stays.own().orElse(Obstacle.Plain.UNHEALTHY), List.of(stays.holder()), commands));
+            steps.add(ObstacleText.remedy(stays.own().orElse(Obstacle.UNHEALTHY), List.of(stays.holder()), commands));
         }
         if (stay.reason() == Stay.Reason.PAUSED) {
             steps.add(commands.resume() + " to allow the move");

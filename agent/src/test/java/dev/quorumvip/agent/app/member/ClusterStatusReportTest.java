@@ -21,6 +21,7 @@ import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.TransitionTimes;
@@ -175,6 +176,19 @@ class ClusterStatusReportTest {
         bench.moved();
         assertThat(web().state()).isEqualTo(VipState.UNASSIGNED);
         assertThat(web().unable()).containsExactly(new InabilityStatus("b", "BIND_FAILED"));
+    }
+
+    @Test
+    void namesEveryObstacleOfEachMember() {
+        bench.hear(B, HOLDING);
+        bench.log.append(new Command.DrainMember(B, true));
+        bench.log.append(new Command.DrainMember(C, true));
+
+        assertThat(web().obstacles())
+                .containsExactly(
+                        new ObstacleStatus("NOT_LIVE", List.of("c"), "does not answer"),
+                        new ObstacleStatus("DRAINED", List.of("b", "c"), "are drained"));
+        assertThat(web().unable()).isEmpty();
     }
 
     @Test

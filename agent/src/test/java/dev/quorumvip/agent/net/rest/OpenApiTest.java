@@ -10,6 +10,7 @@ import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.Readiness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,6 +70,8 @@ class OpenApiTest {
                         .stream()
                         .<Class<?>>map(JavaClass::reflect)
                         .filter(type -> (type.isRecord() || type.isEnum()) && !Modifier.isPrivate(type.getModifiers()))
+                        // Answers have it as a string, so that later releases can add values.
+                        .filter(type -> type != Obstacle.class)
                         .map(ApiSchemas::name)
                         .toList();
 

@@ -104,20 +104,6 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void saysItAgainSoonAndThenNowAndThen() {
-        learn(1, "web", 1, CHECKED);
-        assertThat(said).hasSize(1);
-        pass(Duration.ofMillis(100));
-        assertThat(said).hasSize(2);
-        pass(Duration.ofMillis(999));
-        assertThat(said).hasSize(2);
-        pass(Duration.ofMillis(1));
-        assertThat(said)
-                .hasSize(3)
-                .allSatisfy(each -> assertThat(each.sequence()).isEqualTo(1));
-    }
-
-    @Test
     void keepsWhatItKnowsWhenAnotherVipComesAndForgetsWhatIsGone() {
         learn(1, "web", 1, CHECKED);
         run(() -> reporter.healthChanged("web", VipHealth.PASSING));
@@ -251,14 +237,6 @@ class EligibilityReporterTest {
         run(() -> assertThat(reporter.holds(Set.of("web"))).isFalse());
         assertThat(said).hasSize(1);
         assertThat(watched).hasSize(1);
-    }
-
-    @Test
-    void aNewSessionHearsItAtOnce() {
-        learn(1, "web", 1, CHECKED);
-        run(reporter::sessionOpened);
-        assertThat(said).hasSize(2);
-        assertThat(last().sequence()).isEqualTo(2);
     }
 
     @Test

@@ -2,12 +2,12 @@ package dev.quorumvip.agent.quorum.reach;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
-import static dev.quorumvip.agent.testkit.Sample.C;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.reach.PortWatch.Blocked;
@@ -18,8 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,8 @@ class PortWatchTest {
         private volatile boolean renews = true;
         private volatile boolean starting;
         private volatile boolean older;
+        private volatile FeatureLevel level = FeatureLevel.THIRD;
+        private volatile Message.@Nullable Unreachable report;
 
         @Override
         public Map<NodeId, ClusterAddress> targets() {
@@ -47,8 +50,13 @@ class PortWatchTest {
         }
 
         @Override
-        public Set<NodeId> voters() {
-            return Set.of(B);
+        public void report(Message.Unreachable ports, Predicate<NodeId> readers) {
+            report = readers.test(B) ? ports : null;
+        }
+
+        @Override
+        public FeatureLevel level() {
+            return level;
         }
 
         @Override
@@ -88,12 +96,12 @@ class PortWatchTest {
         start(Duration.ofSeconds(6));
         assertThat(bench.ask(watch::blocked)).containsExactly(new Blocked(A, B, Protocol.TCP));
         assertThat(bench.ask(watch::withoutTcp)).containsExactly(B);
-        assertThat(sent).contains(new Message.Unreachable(CLUSTER, List.of(B), List.of()));
+        assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(B), List.of()));
 
         peer.tcp = true;
         pass(Duration.ofSeconds(5));
         assertThat(bench.ask(watch::blocked)).isEmpty();
-        assertThat(sent).containsOnlyOnce(new Message.Unreachable(CLUSTER, List.of(), List.of()));
+        assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(), List.of()));
     }
 
     @Test
@@ -126,15 +134,29 @@ class PortWatchTest {
         start(Duration.ofSeconds(6));
 
         assertThat(sent).isEmpty();
+        assertThat(peer.report).isNull();
         assertThat(bench.ask(watch::blocked)).containsExactly(new Blocked(A, B, Protocol.TCP));
     }
 
     @Test
-    void forgetsAReportThatIsNotRepeated() {
-        bench.run(() -> watch.received(B, new Message.Unreachable(CLUSTER, List.of(), List.of(C))));
-        assertThat(bench.ask(watch::blocked)).containsExactly(new Blocked(B, C, Protocol.UDP));
+    void reportsNothingBeforeTheFirstResult() {
+        peer.tcp = false;
+        start(Duration.ofSeconds(2));
+        assertThat(peer.report).isNull();
+    }
 
-        bench.advance(Duration.ofSeconds(6));
+    @Test
+    void reportsAMemberThatFallsSilentAtOnceButOnlyFromLevelFour() {
+        start(Duration.ofSeconds(2));
+        peer.tcp = false;
+        peer.udp = false;
+        peer.renews = false;
+        pass(Duration.ofSeconds(3));
+        assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(), List.of()));
+
+        peer.level = FeatureLevel.FOURTH;
+        pass(Duration.ofSeconds(2));
+        assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(B), List.of(B)));
         assertThat(bench.ask(watch::blocked)).isEmpty();
     }
 
@@ -148,7 +170,7 @@ class PortWatchTest {
             for (Message message : outbox.take(Message.class)) {
                 sent.add(message);
                 if (message instanceof Message.Probe && peer.udp) {
-                    bench.run(() -> watch.received(B, new Message.ProbeReply(CLUSTER, !peer.starting)));
+                    bench.run(() -> watch.answered(B, new Message.ProbeReply(CLUSTER, !peer.starting)));
                 }
             }
             bench.advance(STEP);

@@ -7,7 +7,6 @@ import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.Harm;
-import dev.quorumvip.agent.model.finding.Obstacle;
 import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.model.finding.VipTrouble;
 import dev.quorumvip.agent.model.state.Stay;
@@ -15,6 +14,7 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.Obstacle;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,26 +88,27 @@ final class CatalogueSamples {
                 new VipTrouble.Paused(false),
                 new VipTrouble.Paused(true),
                 new VipTrouble.Unassigned(Map.of()),
-                new VipTrouble.Unassigned(Map.of(new Obstacle.NotListed(List.of("x")), List.of("a"))),
+                new VipTrouble.Unassigned(Map.of(Obstacle.NOT_LISTED, List.of("a"))),
                 new VipTrouble.Moving("b", false),
                 new VipTrouble.Moving("a", true),
                 stays(TransitionReason.DRAINED, Stay.Reason.PAUSED, Map.of()),
                 stays(TransitionReason.DRAINED, Stay.Reason.NO_SUCCESSOR, Map.of()),
-                stays(TransitionReason.DRAINED, Stay.Reason.NO_SUCCESSOR, Map.of(Obstacle.Plain.DRAINED, List.of("b"))),
+                stays(TransitionReason.DRAINED, Stay.Reason.NO_SUCCESSOR, Map.of(Obstacle.DRAINED, List.of("b"))),
                 stays(TransitionReason.MOVED, Stay.Reason.NO_SUCCESSOR, Map.of()),
                 stays(TransitionReason.UNHEALTHY, Stay.Reason.NO_PREEMPTION, Map.of()),
                 new VipTrouble.Stays(
                         "a",
                         new Stay(TransitionReason.UNHEALTHY, Stay.Reason.NO_SUCCESSOR),
-                        Optional.of(Obstacle.Plain.UNHEALTHY),
+                        Optional.of(Obstacle.UNHEALTHY),
                         Map.of()),
                 new VipTrouble.NoStandby("a"),
-                new VipTrouble.StandbyUnable("b", Obstacle.Plain.CUT_OFF),
-                new VipTrouble.StandbyUnable("b", new Obstacle.Unrecognised("MOON_PHASE")),
+                new VipTrouble.StandbyUnable("b", Obstacle.CUT_OFF),
+                new VipTrouble.ReachUnknown("a", Obstacle.ISOLATED),
+                new VipTrouble.ReachUnknown("a", Obstacle.REACH_UNKNOWN),
                 new VipTrouble.KeptWithoutQuorum()));
         Stream.of(VipTrouble.NodeList.values())
                 .forEach(list -> all.add(new VipTrouble.UnknownMembers(list, List.of("x"))));
-        Stream.of(Obstacle.Plain.values())
+        Stream.of(Obstacle.values())
                 .forEach(obstacle -> all.add(new VipTrouble.Unassigned(Map.of(obstacle, List.of("a", "b")))));
         return all;
     }

@@ -146,9 +146,7 @@ final class StrayWatch {
                 .filter(stray -> stray.answered() || segment.isAccused(stray.vip()))
                 .map(stray -> new Stray(stray.address(), stray.link().name()))
                 .toList();
-        if (!places.isEmpty()) {
-            segment.tellVoters(places);
-        }
+        segment.tellVoters(places);
     }
 
     private void tell(StrayAddress stray) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,10 @@ public final class ReachMonitor {
     private final Alarm next;
     private final Map<Integer, Watched> watched = new TreeMap<>();
     private Map<String, Link> segments = Map.of();
+
+    /** Segments whose interface has gone. They are still reported, or the voters would rely on the last result. */
+    private final Set<String> lost = new TreeSet<>();
+
     private Collection<VipDefinition> definitions = List.of();
     private Set<InetAddress> needed = Set.of();
     private @Nullable InetAddress clusterAddress;
@@ -169,8 +174,8 @@ public final class ReachMonitor {
             }
             logChange(each, now);
         });
+        report(now);
         if (!watched.isEmpty()) {
-            report(now);
             next.after(RollCall.ROUND);
         }
     }
@@ -179,6 +184,7 @@ public final class ReachMonitor {
         List<SegmentReach> reports = new ArrayList<>();
         segments.forEach((segment, link) -> Optional.ofNullable(watched.get(link.index()))
                 .ifPresent(each -> reports.add(new SegmentReach(segment, each.call.reach(now)))));
+        lost.forEach(segment -> reports.add(new SegmentReach(segment, Reach.UNSURE)));
         surroundings.tellSegments(reports);
     }
 
@@ -198,7 +204,9 @@ public final class ReachMonitor {
 
     /** Begins on one interface in each round, because opening one takes tens of milliseconds. */
     private void choose(long now) {
+        lost.addAll(segments.keySet());
         segments = segments();
+        lost.removeIf(segment -> segments.containsKey(segment) || !isDefined(segment));
         Map<Integer, Link> wanted = new TreeMap<>();
         segments.values().forEach(link -> wanted.put(link.index(), link));
         watched.keySet().retainAll(wanted.keySet());
@@ -209,6 +217,12 @@ public final class ReachMonitor {
                 .toList();
         missing.stream().findFirst().ifPresent(link -> watched.put(link.index(), new Watched(link, now)));
         outdated = missing.size() > 1;
+    }
+
+    private boolean isDefined(String segment) {
+        return definitions.stream()
+                .anyMatch(vip -> SegmentReach.segmentsOf(vip.interfaceChoice(), vip.addresses())
+                        .contains(segment));
     }
 
     /** The interface of each segment that has to be watched. */

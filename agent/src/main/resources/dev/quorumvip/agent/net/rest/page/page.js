@@ -187,7 +187,7 @@ function drawVip(vip, self) {
           : placeOf(vip).toLowerCase();
     const since = holder?.since ? `since ${moment(holder.since)}` : '';
     const state = vip.addressConflict ? 'CONFLICT' : vip.spec.paused && !holder ? 'PAUSED' : vip.state;
-    const texts = [vip.name, addresses, where, healthOf(vip), since];
+    const texts = [vip.name, addresses, where, notesOn(vip), since];
     const severity = severities.get(vip.name) ?? 'OK';
     const text = [state, severity, ...texts].join('\n');
     if (!rows.has(vip.name)) {
@@ -201,6 +201,14 @@ function drawVip(vip, self) {
         texts.forEach((one, i) => show(row.children[i], one));
     }
     return row;
+}
+
+/** Its health, and the other reasons against members as its holder, in the agent's words. */
+function notesOn(vip) {
+    const others = (vip.obstacles ?? [])
+        .filter((one) => one.reason !== 'UNHEALTHY' && one.reason !== 'UNCHECKED')
+        .map((one) => `${listed(one.nodes)} ${one.text}`);
+    return [healthOf(vip), ...others].filter(Boolean).join('; ');
 }
 
 /** Where its checks fail, or that they pass; nothing where it has none, or where nobody knows. */

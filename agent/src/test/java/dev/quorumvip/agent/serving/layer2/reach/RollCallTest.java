@@ -17,7 +17,8 @@ import dev.quorumvip.agent.model.protocol.Message.Segments;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
-import dev.quorumvip.agent.placement.eligibility.PeerSegments;
+import dev.quorumvip.agent.placement.SegmentState;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.Presence;
 import dev.quorumvip.agent.testkit.Sample;
@@ -43,7 +44,7 @@ class RollCallTest {
     private static final long ROUND = RollCall.ROUND.toNanos();
     private static final List<NodeId> NODES = List.of(A, B, C);
 
-    private final PeerSegments leader = new PeerSegments();
+    private final NodeTable leader = new NodeTable(Duration.ofSeconds(1));
     private final Map<NodeId, RollCall> agents = new TreeMap<>();
     private final Map<NodeId, Long> dueAt = new TreeMap<>();
     private final ClusterState state = withVip();
@@ -66,11 +67,11 @@ class RollCallTest {
         for (BiPredicate<NodeId, NodeId> fault : faults) {
             passes = fault;
             assertThat(cutOffWithin(Duration.ofMillis(4300))).containsExactly(A);
-            assertThat(List.of(reach(B), reach(C))).containsOnly(Reach.CONNECTED);
+            assertThat(List.of(reach(B), reach(C))).containsOnly(SegmentState.CONNECTED);
 
             passes = (from, to) -> true;
             cutOffWithin(Duration.ofSeconds(2));
-            assertThat(reach(A)).isEqualTo(Reach.CONNECTED);
+            assertThat(reach(A)).isEqualTo(SegmentState.CONNECTED);
         }
     }
 
@@ -95,6 +96,20 @@ class RollCallTest {
         frames = 0;
         cutOffWithin(RollCall.ROUND.multipliedBy(10));
         assertThat(frames).isEqualTo(10 * NODES.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("offsets")
+    void aNodeStaysCutOffWhenNoOtherGetsAnswersAnyMore(int second, int third) throws Exception {
+        start(second, third);
+        passes = (from, to) -> !from.equals(A) && !to.equals(A);
+        cutOffWithin(Duration.ofSeconds(5));
+        passes = (from, to) -> false;
+
+        assertThat(cutOffWithin(Duration.ofSeconds(40))).containsExactly(A);
+        assertThat(NODES)
+                .map(this::reach)
+                .containsExactly(SegmentState.CUT_OFF, SegmentState.ISOLATED, SegmentState.ISOLATED);
     }
 
     @Test
@@ -134,7 +149,9 @@ class RollCallTest {
             for (NodeId node : NODES) {
                 if (dueAt.getOrDefault(node, 0L) <= now) {
                     round(node);
-                    NODES.stream().filter(each -> reach(each) == Reach.CUT_OFF).forEach(cutOff::add);
+                    NODES.stream()
+                            .filter(each -> reach(each) == SegmentState.CUT_OFF)
+                            .forEach(cutOff::add);
                 }
             }
         }
@@ -153,12 +170,11 @@ class RollCallTest {
                 }
             });
         }
-        leader.heard(
-                node, new Segments(CLUSTER, session(node, 1), List.of(new SegmentReach("", call.reach(now)))), now);
+        leader.heard(new Segments(CLUSTER, session(node, 1), List.of(new SegmentReach("", call.reach(now)))), now);
     }
 
-    private Reach reach(NodeId node) {
-        return leader.reach(node, state.vip("web").orElseThrow(), state, now);
+    private SegmentState reach(NodeId node) {
+        return SegmentState.of(node, state.vip("web").orElseThrow(), state, leader, now);
     }
 
     private static MacAddress mac(NodeId node) {

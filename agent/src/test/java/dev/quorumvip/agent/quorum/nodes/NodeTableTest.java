@@ -1,8 +1,7 @@
-package dev.quorumvip.agent.quorum.membership;
+package dev.quorumvip.agent.quorum.nodes;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
-import static dev.quorumvip.agent.testkit.Sample.C;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.PROMISE;
 import static dev.quorumvip.agent.testkit.Sample.address;
@@ -10,13 +9,23 @@ import static dev.quorumvip.agent.testkit.Sample.renewal;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Renew;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.protocol.Message.Strays;
+import dev.quorumvip.agent.model.protocol.Message.Unreachable;
 import dev.quorumvip.agent.model.protocol.MessagePages;
 import dev.quorumvip.agent.model.protocol.MessagePages.Page;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.nodes.NodeTable.PortResults;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.testkit.Sample;
+import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PeerViewTest {
+class NodeTableTest {
     private static final Duration SPAN = Duration.ofNanos(100);
 
-    private final PeerView peers = new PeerView();
+    private final NodeTable peers = new NodeTable(SPAN);
 
     @Test
     void knowsNobodyItHasNotHeard() {
@@ -106,7 +115,7 @@ class PeerViewTest {
         assertThat(peers.of(A).orElseThrow().holding(web.grant())).contains(web);
         peers.heard(renewal(A, 2, false), address(B), 10);
         assertThat(peers.of(A))
-                .contains(new PeerView.Heard(10, 1, Duration.ZERO, address(B), false, 1, 2, new TreeMap<>()));
+                .contains(new LastRenewal(10, 10, 1, Duration.ZERO, address(B), false, 1, 2, new TreeMap<>()));
     }
 
     @ParameterizedTest
@@ -152,7 +161,6 @@ class PeerViewTest {
     private void changes(List<Holding> before, List<Holding> after) {
         List<Holding> staying = before.stream().filter(after::contains).toList();
         for (long changesAt = 4; changesAt < 8; changesAt++) {
-            peers.retain(Set.of());
             LongStream.range(0, changesAt).forEach(round -> hear(1, round, before));
             assertThat(heldByA()).isEqualTo(before);
             for (long round = 0; round < MessagePages.holding(after, 0).pages(); round++) {
@@ -198,10 +206,62 @@ class PeerViewTest {
     }
 
     @Test
-    void forgetsThoseWhoAreMembersNoMore() {
-        peers.heard(renewal(A, 1, true), address(A), 0);
+    void forgetsRemovedMembers() {
+        ScriptedConsensus log = new ScriptedConsensus();
+        Sample.found(log);
+        log.append(new Command.AddMember(Sample.D, "d", address(Sample.D)));
+        log.append(new Command.StartRemoval(Sample.D));
+        log.append(new Command.DropMember(Sample.D));
+        peers.heard(renewal(Sample.D, 1, true), address(Sample.D), 0);
         peers.heard(renewal(B, 1, true), address(B), 0);
-        peers.retain(Set.of(B, C));
+        peers.observe(log.state());
         assertThat(peers.live(SPAN, 0)).containsOnlyKeys(B);
+    }
+
+    @Test
+    void aReportEndsWithItsSessionOrItsLifetime() {
+        Stray stray = new Stray(VipAddress.parse("192.0.2.100/24"), "eth0");
+        peers.heard(new Strays(Sample.CLUSTER, Sample.session(A, 1), List.of(stray)), 0);
+        assertThat(peers.stray(A, stray.address().ip(), ReportKind.LIFETIME.toNanos() - 1))
+                .contains(stray);
+        assertThat(peers.stray(A, stray.address().ip(), ReportKind.LIFETIME.toNanos()))
+                .isEmpty();
+        peers.heard(renewal(A, 2, true), address(A), 1);
+        assertThat(peers.stray(A, stray.address().ip(), 1)).isEmpty();
+    }
+
+    @Test
+    void theLinksOfANodeWithoutAReportAreUntestedFromLevelFour() {
+        peers.heard(renewal(A, 1, true), address(A), 0);
+        assertThat(peers.ports(0).untested())
+                .as("older agents report only blocked ports")
+                .isEmpty();
+        reachLevelFour();
+        assertThat(peers.ports(0).untested()).containsExactly(A);
+        peers.heard(A, new Unreachable(Sample.CLUSTER, List.of(), List.of()), 0);
+        assertThat(peers.ports(0).untested()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerAnotherIsBlockedOnlyIfItHasBeenRunning() {
+        NodeTable table = new NodeTable(Duration.ofSeconds(1));
+        for (long second = 0; second <= 10; second++) {
+            long now = Duration.ofSeconds(second).toNanos();
+            for (NodeId node : second < 5 ? List.of(A) : List.of(A, B)) {
+                table.heard(renewal(node, 1, true), address(node), now);
+            }
+            table.heard(A, new Unreachable(Sample.CLUSTER, List.of(B), List.of(B)), now);
+            table.heard(B, new Unreachable(Sample.CLUSTER, List.of(), List.of()), now);
+            PortResults results = table.ports(now);
+            assertThat(results.untested()).isEqualTo(second >= 5 && second < 10 ? Set.of(B) : Set.of());
+            assertThat(results.blocked()).hasSize(second == 10 ? 2 : 0);
+        }
+    }
+
+    private void reachLevelFour() {
+        ScriptedConsensus log = new ScriptedConsensus();
+        Sample.found(log);
+        log.append(new Command.RaiseLevel(FeatureLevel.FOURTH));
+        peers.observe(log.state());
     }
 }

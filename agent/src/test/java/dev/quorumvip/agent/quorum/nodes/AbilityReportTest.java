@@ -1,7 +1,6 @@
-package dev.quorumvip.agent.placement.eligibility;
+package dev.quorumvip.agent.quorum.nodes;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
-import static dev.quorumvip.agent.testkit.Sample.B;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,27 +10,28 @@ import dev.quorumvip.agent.model.protocol.Message.Abilities;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.MessagePages;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class PeerEligibilityTest {
-    private final PeerEligibility peers = new PeerEligibility();
+class AbilityReportTest {
+    private final NodeTable peers = new NodeTable(Duration.ofSeconds(1));
 
     @Test
     void knowsNothingOfWhoHasNotSpoken() {
-        assertThat(peers.spokeOf(A, number(1))).isFalse();
-        assertThat(peers.inability(A, number(1))).isEmpty();
+        assertThat(covers(number(1))).isFalse();
+        assertThat(reason(number(1))).isEmpty();
     }
 
     @Test
     void whatIsNotNamedCanBeServedUpToTheNewestThatTheSenderKnew() {
         assertThat(peers.heard(statement(1, 1, 3, 2), 0)).isTrue();
-        assertThat(peers.spokeOf(A, number(3))).isTrue();
-        assertThat(peers.spokeOf(A, number(4))).isFalse();
-        assertThat(peers.inability(A, number(2))).contains(InabilityReason.UNHEALTHY);
-        assertThat(peers.inability(A, number(3))).isEmpty();
+        assertThat(covers(number(3))).isTrue();
+        assertThat(covers(number(4))).isFalse();
+        assertThat(reason(number(2))).contains(InabilityReason.UNHEALTHY);
+        assertThat(reason(number(3))).isEmpty();
     }
 
     @Test
@@ -39,35 +39,37 @@ class PeerEligibilityTest {
         peers.heard(statement(1, 2, 3, 2), 0);
         assertThat(peers.heard(statement(1, 1, 3, 3), 0)).isFalse();
         assertThat(peers.heard(statement(1, 2, 3, 2), 0)).as("said again").isFalse();
-        assertThat(peers.inability(A, number(3))).isEmpty();
+        assertThat(reason(number(3))).isEmpty();
         assertThat(peers.heard(statement(1, 3, 3), 0)).isTrue();
-        assertThat(peers.inability(A, number(2))).isEmpty();
+        assertThat(reason(number(2))).isEmpty();
     }
 
     @Test
     void aNewSessionBeginsAnewAndAFormerOneIsNotHeard() {
         peers.heard(statement(1, 9, 3, 2), 0);
         assertThat(peers.heard(statement(2, 1, 3, 3), 0)).isTrue();
-        assertThat(peers.inability(A, number(2))).isEmpty();
-        assertThat(peers.inability(A, number(3))).contains(InabilityReason.UNHEALTHY);
+        assertThat(reason(number(2))).isEmpty();
+        assertThat(reason(number(3))).contains(InabilityReason.UNHEALTHY);
         assertThat(peers.heard(statement(1, 10, 3, 2), 0)).isFalse();
     }
 
     @Test
     void remembersSinceWhenANodeCanServeWhatItOnceCouldNot() {
         peers.heard(statement(1, 1, 3, 1, 2), 100);
-        assertThat(peers.ableSince(A, number(1))).isEmpty();
-        assertThat(peers.ableSince(A, number(3))).as("always could").isEmpty();
+        assertThat(report().orElseThrow().ableSince(number(1))).isEmpty();
+        assertThat(report().orElseThrow().ableSince(number(3)))
+                .as("always could")
+                .isEmpty();
         peers.heard(statement(1, 2, 3, 2), 200);
-        assertThat(peers.ableSince(A, number(1))).contains(200L);
-        assertThat(peers.ableSince(A, number(2))).isEmpty();
+        assertThat(report().orElseThrow().ableSince(number(1))).contains(200L);
+        assertThat(report().orElseThrow().ableSince(number(2))).isEmpty();
         peers.heard(statement(1, 3, 3), 300);
-        assertThat(peers.ableSince(A, number(1))).contains(200L);
-        assertThat(peers.ableSince(A, number(2))).contains(300L);
+        assertThat(report().orElseThrow().ableSince(number(1))).contains(200L);
+        assertThat(report().orElseThrow().ableSince(number(2))).contains(300L);
         peers.heard(statement(1, 4, 3, 1), 400);
-        assertThat(peers.ableSince(A, number(1))).isEmpty();
+        assertThat(report().orElseThrow().ableSince(number(1))).isEmpty();
         peers.heard(statement(1, 5, 3), 500);
-        assertThat(peers.ableSince(A, number(1))).contains(500L);
+        assertThat(report().orElseThrow().ableSince(number(1))).contains(500L);
     }
 
     @Test
@@ -81,18 +83,33 @@ class PeerEligibilityTest {
         assertThat(peers.heard(pages.get(2), 0)).isFalse();
         assertThat(peers.heard(pages.get(0), 0)).isFalse();
         assertThat(peers.heard(pages.get(0), 0)).as("twice").isFalse();
-        assertThat(peers.inability(A, number(1))).as("the former still counts").isEmpty();
+        assertThat(reason(number(1))).as("the former still counts").isEmpty();
         assertThat(peers.heard(pages.get(1), 0)).isTrue();
-        assertThat(all)
-                .allSatisfy(each ->
-                        assertThat(peers.inability(A, each.definition())).contains(InabilityReason.UNHEALTHY));
+        assertThat(all).allSatisfy(each -> assertThat(reason(each.definition())).contains(InabilityReason.UNHEALTHY));
     }
 
     @Test
-    void forgetsThoseWhoAreMembersNoMore() {
+    void aRepetitionExtendsTheLifetime() {
+        long lifetime = ReportKind.LIFETIME.toNanos();
         peers.heard(statement(1, 1, 3, 2), 0);
-        peers.retain(Set.of(B));
-        assertThat(peers.spokeOf(A, number(1))).isFalse();
+        peers.heard(statement(1, 1, 3, 2), 10);
+        assertThat(peers.abilities(A, lifetime)).isPresent();
+        assertThat(peers.abilities(A, lifetime + 10)).isEmpty();
+        assertThat(peers.heard(statement(1, 1, 3, 2), lifetime + 10))
+                .as("known again")
+                .isTrue();
+    }
+
+    private Optional<AbilityReport> report() {
+        return peers.abilities(A, 1_000);
+    }
+
+    private boolean covers(DefinitionNumber definition) {
+        return report().filter(report -> report.covers(definition)).isPresent();
+    }
+
+    private Optional<InabilityReason> reason(DefinitionNumber definition) {
+        return report().flatMap(report -> report.inability(definition)).map(Inability::reason);
     }
 
     private static Abilities statement(long epoch, long sequence, long upTo, long... unable) {

@@ -1,0 +1,102 @@
+package dev.quorumvip.api;
+
+import java.util.stream.Stream;
+
+/** A reason against a member as the holder of a virtual IP. The most fundamental ones come first. */
+public enum Obstacle {
+    NOT_LIVE(Effect.EXCLUDES, "does not answer"),
+    LEAVING(Effect.EXCLUDES, "is being removed"),
+    DRAINED(Effect.EXCLUDES, "is drained"),
+    NOT_LISTED(Effect.EXCLUDES, "is not in the virtual IP's list of nodes"),
+    NOT_SELECTED(Effect.EXCLUDES, "does not match the nodeSelector"),
+    NOT_READY(
+            Effect.EXCLUDES,
+            "cannot take virtual IPs (possible causes: witness role, shutdown, slow network, no usable interface)"),
+    OLDER_RELEASE(Effect.EXCLUDES, "has a release that is too old for the cluster"),
+    UNREPORTED(Effect.DELAYS, "has not reported on the virtual IP yet"),
+    UNCHECKED(Effect.DELAYS, "has no health check result yet"),
+    UNHEALTHY(Effect.EXCLUDES, "fails a health check"),
+    OTHER_TIMING(Effect.EXCLUDES, "runs with a different failover profile"),
+    NO_INTERFACE(Effect.EXCLUDES, "has no usable interface for the virtual IP (missing, down or without carrier)"),
+    NO_BGP_SESSION(Effect.EXCLUDES, "has no established BGP session"),
+    NO_PROVIDER(Effect.EXCLUDES, "has no provider configured"),
+    PROVIDER_FAILING(Effect.LAST_RESORT, "has a failing provider program, or the provider's API is down"),
+    SUBNET_ELSEWHERE(
+            Effect.EXCLUDES, "lacks another virtual IP of the same /64, which the provider attaches as a whole"),
+    /** Another member got answers on the segment, and this one did not. */
+    CUT_OFF(Effect.LAST_RESORT, "cannot reach any other machine on the network segment"),
+    BIND_FAILED(Effect.EXCLUDES, "could not bind the address"),
+    ADVERTISE_FAILED(Effect.EXCLUDES, "could not advertise the address"),
+    BACKING_OFF(Effect.DELAYS, "must wait after a failed attempt to hold the virtual IP"),
+    /** No member gets answers on the segment now, so it is not known whose link is at fault. */
+    ISOLATED(Effect.NONE, "has lost contact with all other machines on the network segment"),
+    /** No member is known to have got answers on the segment, as in a private VLAN. */
+    REACH_UNKNOWN(Effect.NONE, "has had no answer from another machine on the network segment"),
+    /** Stands for a reason of a newer agent. */
+    OTHER(Effect.EXCLUDES, "cannot hold the virtual IP for a reason that this release does not know");
+
+    /** What an obstacle means for the placement. */
+    private enum Effect {
+        /** The member does not get the virtual IP. */
+        EXCLUDES,
+        /** The same, but this ends by itself. */
+        DELAYS,
+        /** The member gets the virtual IP only if there is no better one. */
+        LAST_RESORT,
+
+        NONE
+    }
+
+    private final Effect effect;
+    private final String text;
+
+    Obstacle(Effect effect, String text) {
+        this.effect = effect;
+        this.text = text;
+    }
+
+    /** The obstacle of this name; {@link #OTHER} if there is none. */
+    public static Obstacle named(String name) {
+        return Stream.of(values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(OTHER);
+    }
+
+    /** Whether the member may get the virtual IP like any other, although clients may not reach it there. */
+    public boolean isOnlyDoubt() {
+        return effect == Effect.NONE;
+    }
+
+    /** Whether it keeps the virtual IP from the member, and does not end by itself. */
+    public boolean needsAction() {
+        return effect == Effect.EXCLUDES || effect == Effect.LAST_RESORT;
+    }
+
+    /** Whether the member does not get the virtual IP now, even if no other member can hold it. */
+    public boolean excludes() {
+        return effect == Effect.EXCLUDES || effect == Effect.DELAYS;
+    }
+
+    /** What follows that many members as the subject of a sentence, such as {@code is drained} or {@code are drained}. */
+    public String predicate(int members) {
+        String[] verbAndRest = text.split(" ", 2);
+        String plural = switch (verbAndRest[0]) {
+            case "is" -> "are";
+            case "has" -> "have";
+            case "does" -> "do";
+            default -> verbAndRest[0].replaceFirst("s$", "");
+        };
+        return members == 1 ? text : plural + " " + verbAndRest[1];
+    }
+
+    /** Whether the virtual IP's definition excludes the member. */
+    public boolean isIntended() {
+        return this == NOT_LISTED || this == NOT_SELECTED;
+    }
+
+    /** Whether the member has found this out by itself, for one virtual IP. {@link VipStatus#unable} has only these. */
+    public boolean isInability() {
+        return compareTo(UNCHECKED) >= 0 && compareTo(ADVERTISE_FAILED) <= 0;
+    }
+}

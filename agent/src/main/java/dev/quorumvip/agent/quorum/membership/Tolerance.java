@@ -1,0 +1,33 @@
+package dev.quorumvip.agent.quorum.membership;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How many failures the cluster survives.
+ *
+ * @param changing whether the number is about to change: votes are being moved, or links are being tested
+ * @param limit why no failure is survived; empty if one is
+ */
+public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
+
+    /** @param nodes the names of the members that the cause is about */
+    public record Limit(Cause cause, List<String> nodes, Optional<String> onlyVoter) {}
+
+    public enum Cause {
+        VOTERS_CHANGING,
+        LINKS_UNTESTED,
+        /** The setting {@code max-voters} is 1. */
+        ONE_VOTER_ALLOWED,
+        /** The nodes are the only members. */
+        TOO_FEW_MEMBERS,
+        SILENT,
+        STOPPING,
+        /** The nodes run, but a link between them and a voter is blocked. */
+        BLOCKED,
+        DRAINED,
+        /** Only these nodes can hold VIPs. */
+        TOO_FEW_HOLDERS,
+        UNEXPLAINED
+    }
+}

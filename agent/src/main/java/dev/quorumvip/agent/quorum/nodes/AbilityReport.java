@@ -1,0 +1,65 @@
+package dev.quorumvip.agent.quorum.nodes;
+
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.protocol.Message.Abilities;
+import dev.quorumvip.agent.model.protocol.Message.Inability;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Which VIPs a node cannot serve, by one of its reports. It may have several pages. */
+public final class AbilityReport {
+    /** How long recoveries are remembered. No definition has a longer preemption delay. */
+    private static final Duration REMEMBERED = Duration.ofHours(24);
+
+    private final long sequence;
+    private final long upTo;
+    private final Set<Integer> pages = new HashSet<>();
+    private final Map<DefinitionNumber, Inability> inabilities = new HashMap<>();
+    private final Map<DefinitionNumber, Long> ableSince = new HashMap<>();
+
+    AbilityReport(long sequence, long upTo) {
+        this.sequence = sequence;
+        this.upTo = upTo;
+    }
+
+    /** Whether the node knew this definition. */
+    public boolean covers(DefinitionNumber definition) {
+        return upTo >= definition.value();
+    }
+
+    /** Why the node cannot serve the VIP, or only with a lower priority. */
+    public Optional<Inability> inability(DefinitionNumber definition) {
+        return Optional.ofNullable(inabilities.get(definition));
+    }
+
+    /** When the VIP's last inability ended; empty if it had none, or still has one. */
+    public Optional<Long> ableSince(DefinitionNumber definition) {
+        return Optional.ofNullable(ableSince.get(definition));
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    /** Adds a page. Returns whether all pages have arrived. */
+    boolean add(Abilities page) {
+        pages.add(page.page());
+        page.inabilities().forEach(inability -> inabilities.put(inability.definition(), inability));
+        return pages.size() >= page.pages();
+    }
+
+    /** Records which inabilities of the former report have ended. */
+    void follow(AbilityReport former, long now) {
+        former.ableSince.forEach((definition, since) -> {
+            if (now - since < REMEMBERED.toNanos()) {
+                ableSince.put(definition, since);
+            }
+        });
+        former.inabilities.keySet().forEach(definition -> ableSince.put(definition, now));
+        ableSince.keySet().removeAll(inabilities.keySet());
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorumvip.agent.status.catalogue;
+
+import dev.quorumvip.agent.quorum.membership.Tolerance;
+import dev.quorumvip.api.FailureTolerance;
+
+/** Why a cluster survives no failure, and what to do about it. */
+public final class ToleranceText {
+    private ToleranceText() {}
+
+    public static FailureTolerance of(Tolerance tolerance) {
+        return new FailureTolerance(
+                tolerance.failures(),
+                tolerance.changing(),
+                tolerance.limit().map(ToleranceText::advice).orElse(null));
+    }
+
+    private static String advice(Tolerance.Limit limit) {
+        String only = limit.onlyVoter()
+                .map(voter -> "node " + voter + " is the only voter; ")
+                .orElse("");
+        String nodes = (limit.nodes().size() == 1 ? "node " : "nodes ") + String.join(", ", limit.nodes());
+        return switch (limit.cause()) {
+            case VOTERS_CHANGING -> "the voters are being changed; wait until the change is complete";
+            case LINKS_UNTESTED -> "the links between the members are being tested; wait a few seconds";
+            case ONE_VOTER_ALLOWED -> only + "raise --max-voters to 3 or more on all agents";
+            case TOO_FEW_MEMBERS ->
+                only + "add " + (limit.nodes().size() == 2 ? "a third machine" : "two more machines")
+                        + " with 'quorumvip members add'. One of the three machines may be a witness";
+            case SILENT ->
+                nodes
+                        + " cannot be reached. Start the agent there and open its cluster port. Alternatively, add a machine";
+            case STOPPING ->
+                "the agent on " + nodes + " is stopping. Start it again when it has stopped, or add a machine";
+            case BLOCKED ->
+                "a link between " + nodes + " and a voter is blocked. Open the ports that 'quorumvip status' names";
+            case DRAINED -> only + "undrain " + nodes + ", or add machines";
+            case TOO_FEW_HOLDERS ->
+                (limit.nodes().isEmpty() ? "no member" : "only " + nodes)
+                        + " can hold virtual IPs. Undrain a member, repair a member's interface, or add a machine";
+            case UNEXPLAINED -> only + "check the leader's log to find out why no other member becomes a voter";
+        };
+    }
+}
