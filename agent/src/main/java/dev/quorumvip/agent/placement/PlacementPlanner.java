@@ -12,6 +12,8 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.api.ControlPlaneVip;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,7 +234,7 @@ public final class PlacementPlanner {
     /** The candidates to which a VIP could move from its holder. A doubtful one is better only than a holder that has failed. */
     private SortedSet<NodeId> successors(Vip vip, Member holder) {
         boolean failed = failure(holder.id(), vip).isPresent();
-        SortedSet<NodeId> others = candidates(vip);
+        SortedSet<NodeId> others = failed ? candidatesOrDrained(vip) : candidates(vip);
         others.removeIf(node -> node.equals(holder.id())
                 || reach(node, vip) == SegmentState.CUT_OFF
                 || (!failed && isDoubtful(node, vip)));
@@ -373,10 +375,12 @@ public final class PlacementPlanner {
                 .thenComparing(youngest)
                 .thenComparing(first(node -> !node.equals(leader)))
                 .thenComparing(Comparator.naturalOrder());
-        SortedSet<NodeId> candidates = candidates(vip);
+        SortedSet<NodeId> candidates = candidatesOrDrained(vip);
         candidates.stream().min(order).ifPresent(best -> {
-            NodeId chosen = mayWait(vip, best) ? Collections.min(candidates(vip, NOT_KNOWN_YET), order) : best;
-            load.merge(chosen, 1L, Long::sum);
+            NodeId chosen = load.containsKey(best) && mayWait(vip, best)
+                    ? Collections.min(candidates(vip, NOT_KNOWN_YET), order)
+                    : best;
+            load.computeIfPresent(chosen, (node, count) -> count + 1);
             if (candidates.contains(chosen)) {
                 commands.add(new Command.Assign(vip.name(), session(chosen), reason(vip), wallMillis));
             }
@@ -446,6 +450,22 @@ public final class PlacementPlanner {
     /** Sorts nodes for which the condition holds first. */
     private static Comparator<NodeId> first(Predicate<NodeId> holds) {
         return Comparator.comparing(node -> !holds.test(node));
+    }
+
+    /** Without a candidate, a control plane's VIP goes to a drained member. The operator needs that VIP to end a drain. */
+    private SortedSet<NodeId> candidatesOrDrained(Vip vip) {
+        SortedSet<NodeId> candidates = candidates(vip);
+        boolean ofControlPlane = vip.name().equals(ControlPlaneVip.NAME)
+                || vip.definition().nodeSelector().containsKey(MemberLabels.CONTROL_PLANE);
+        if (candidates.isEmpty() && ofControlPlane) {
+            state.members().values().stream()
+                    .filter(member -> member.labels().containsKey(MemberLabels.CONTROL_PLANE))
+                    .filter(member -> eligibility.obstacles(member, vip).stream()
+                            .filter(Obstacle::excludes)
+                            .allMatch(Obstacle.DRAINED::equals))
+                    .forEach(member -> candidates.add(member.id()));
+        }
+        return candidates;
     }
 
     private SortedSet<NodeId> candidates(Vip vip) {

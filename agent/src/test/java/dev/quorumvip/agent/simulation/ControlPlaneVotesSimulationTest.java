@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.membership.MembershipController;
+import dev.quorumvip.api.ControlPlaneVip;
 import dev.quorumvip.api.MemberLabels;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +32,7 @@ import org.slf4j.LoggerFactory;
 class ControlPlaneVotesSimulationTest {
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
     private static final int[] CONTROL_PLANE = {0, 1, 2};
+    private static final VipAddress API_SERVER = VipAddress.parse("10.0.0.201/24");
     private static final Duration LONG_REBOOT = MembershipController.LOST_AFTER.multipliedBy(2);
 
     @BeforeAll
@@ -58,7 +62,8 @@ class ControlPlaneVotesSimulationTest {
         cluster.world.restart(cluster.machine(2));
         cluster.awaitRest();
         cluster.world.machines().forEach(SimulatedMachine::kill);
-        return twoServe(cluster, off);
+        bootTwo(cluster, off);
+        return cluster.comesToServeWithout();
     }
 
     @Test
@@ -97,24 +102,42 @@ class ControlPlaneVotesSimulationTest {
     @ParameterizedTest(name = "machine {0} stays off")
     @ValueSource(ints = {0, 1, 2})
     void twoMachinesServeAfterAllWereShutDownInTurn(int off) {
-        CalmCluster cluster = controlPlane(3);
+        CalmCluster cluster = withApiServerVip();
         for (int number : CONTROL_PLANE) {
             cluster.drain(number);
             cluster.world.time.pass(Duration.ofSeconds(1));
             cluster.stop(number);
         }
-
         assertThat(voters(cluster)).isEqualTo(nodes(cluster, CONTROL_PLANE));
 
-        assertThat(twoServe(cluster, off)).isTrue();
+        bootTwo(cluster, off);
+
+        assertThat(cluster.await(() -> servesApiServerVip(cluster))).isTrue();
+        long transitions =
+                cluster.state().vip(ControlPlaneVip.NAME).orElseThrow().transitions();
+        cluster.world.time.pass(LONG_REBOOT);
+        assertThat(cluster.state().vip(ControlPlaneVip.NAME).orElseThrow().transitions())
+                .as("it does not move between drained members")
+                .isEqualTo(transitions);
+        assertThat(cluster.servesWithout()).as("another VIP").isFalse();
     }
 
-    private static boolean twoServe(CalmCluster cluster, int off) {
+    private static CalmCluster withApiServerVip() {
+        CalmCluster cluster = controlPlane(3);
+        cluster.world.raft.append(List.of(new Command.SetVip(ControlPlaneVip.NAME, VipDefinition.of(API_SERVER))));
+        assertThat(cluster.await(() -> servesApiServerVip(cluster))).isTrue();
+        return cluster;
+    }
+
+    private static boolean servesApiServerVip(CalmCluster cluster) {
+        return cluster.world.machines().stream().anyMatch(machine -> machine.kernel.serves(API_SERVER.ip()));
+    }
+
+    private static void bootTwo(CalmCluster cluster, int off) {
         cluster.world.time.pass(Duration.ofSeconds(5));
         IntStream.of(CONTROL_PLANE)
                 .filter(number -> number != off)
                 .forEach(number -> cluster.world.restart(cluster.machine(number)));
-        return cluster.comesToServeWithout();
     }
 
     private static CalmCluster controlPlane(int machines) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.api.ControlPlaneVip;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.VipSpec;
@@ -17,9 +18,6 @@ import dev.quorumvip.operator.quorum.QuorumView;
 public final class ControlPlaneVips {
     /** The label of a VirtualIP that only shows a VIP. */
     static final String MIRROR_LABEL = "quorumvip.io/mirror";
-
-    /** The name that {@code quorumvip manifest} uses by default. */
-    private static final String USUAL_NAME = "control-plane";
 
     /** Agents write the values of enums in lower case. */
     private static final JsonMapper LENIENT = JsonMapper.builder()
@@ -43,7 +41,7 @@ public final class ControlPlaneVips {
 
     /** Whether the VIP of this name stays when the VirtualIP that owns it is deleted. */
     static boolean outlivesResource(String name, QuorumView view) {
-        return name.equals(USUAL_NAME)
+        return name.equals(ControlPlaneVip.NAME)
                 && view.members().values().stream().anyMatch(NodeMembershipPlanner::isControlPlane);
     }
 

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.ControlPlaneVip;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.VipAddressException;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The virtual IP that the cluster is to begin with. */
 final class FirstVip {
-    private static final String NAME = "control-plane";
 
     /** kubeadm's certificates have this name, and not 127.0.0.1, which is asked. */
     private static final String API_SERVER = "kubernetes";
@@ -64,7 +64,7 @@ final class FirstVip {
 
     private Map<String, Object> define(@Nullable String port, Map<String, String> selector, Set<String> machines) {
         List<Map<String, Object>> checks = checks(port);
-        String name = options.vipName == null ? NAME : options.vipName;
+        String name = options.vipName == null ? ControlPlaneVip.NAME : options.vipName;
         VipName.problemOf("name", name).ifPresent(problem -> problems.add("--vip-name", problem.message()));
         if (options.vips == null) {
             problems.add("--vip", "is required: specify the virtual IP as ADDRESS/PREFIX, such as 192.0.2.5/24");
