@@ -77,6 +77,11 @@ public final class Json {
         return MAPPER;
     }
 
+    /** Builds the deserializers of a type before its first use. The mapper keeps them. */
+    public static void preload(Class<?> type) {
+        MAPPER.readerFor(type);
+    }
+
     private static final class InstantReader extends FromStringDeserializer<Instant> {
         private static final long serialVersionUID = 1L;
 

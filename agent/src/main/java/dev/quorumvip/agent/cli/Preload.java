@@ -33,8 +33,7 @@ final class Preload {
             AgentClient.preload();
             // With '-o json', most commands print the response without reading it.
             if (!args.contains("json")) {
-                // The mapper keeps the deserializers that a reader has fetched.
-                Json.mapper().readerFor(response);
+                Json.preload(response);
             }
         });
     }

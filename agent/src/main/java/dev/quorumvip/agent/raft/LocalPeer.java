@@ -65,7 +65,6 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
             server.start();
             RatisPatches.beforeLogWrites(division, writes::awaitRoom);
             RatisPatches.keepApplySignals(division);
-            RatisPatches.stopPauseMonitor(server);
             return new LocalPeer(server, division);
         } catch (ConsensusFailure e) {
             closeQuietly(server, e);

@@ -57,7 +57,8 @@ final class RatisSettings {
         log(p);
         RaftServerConfigKeys.setStagingTimeout(p, time(config.timing().membership()));
         RaftServerConfigKeys.setStagingCatchupGap(p, 10);
-
+        // By default Ratis closes the peer after the process was suspended for a minute.
+        RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(365)));
         return p;
     }
 
@@ -65,9 +66,10 @@ final class RatisSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, time(timing.electionMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, time(timing.electionMax()));
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
-        // A leader that has lost its majority waits this long before it runs for election again. The default is 10 s.
-        long waitMillis = Math.max(500, timing.electionMax().toMillis() / 2);
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, time(Duration.ofMillis(waitMillis)));
+        // Ratis also steps down after a pause of the process that is this long, even if it has no other peer. A pause
+        // that is too short for an election is no reason to.
+        long pauseMillis = Math.max(500, timing.electionMax().toMillis() / 2);
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, time(Duration.ofMillis(pauseMillis)));
     }
 
     private static void log(RaftProperties p) {

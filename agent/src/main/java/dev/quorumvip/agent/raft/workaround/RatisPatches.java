@@ -9,7 +9,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.storage.WholeFileStorage;
 import org.apache.ratis.util.AwaitForSignal;
-import org.apache.ratis.util.JvmPauseMonitor;
 import org.apache.ratis.util.MemoizedCheckedSupplier;
 import org.apache.ratis.util.UncheckedAutoCloseable;
 
@@ -52,14 +51,6 @@ public final class RatisPatches {
         AwaitForSignal former = (AwaitForSignal) get(updater, "awaitForSignal");
         set(updater, "awaitForSignal", new KeptSignal());
         former.signal();
-    }
-
-    /**
-     * Stops the thread that looks for pauses of the JVM three times a second. It would make a paused leader step down, which
-     * the next term does anyway. Call it after the server has started.
-     */
-    public static void stopPauseMonitor(RaftServer server) throws ConsensusFailure {
-        ((JvmPauseMonitor) get(server, "pauseMonitor")).stop();
     }
 
     private static Object get(Object owner, String name) throws ConsensusFailure {
