@@ -83,10 +83,11 @@ step_slips() {
     await_installation
     logged slips helm uninstall quorum-vip --namespace "$RELEASE_NAMESPACE"
     logged slips kube delete namespace "$RELEASE_NAMESPACE" --timeout=180s
-    say "the workers' Nodes are deleted"
+    say "the workers are removed"
     kill_node "${WORKERS[@]}"
     kube delete node "${WORKERS[@]}" > /dev/null
     for node in "${WORKERS[@]}"; do
+        logged slips on_node "$(first_machine)" quorumvip members remove --yes "$node"
         wait_until 90 "the member $node is removed" is_no_member "$node"
     done
     await_control_plane
