@@ -10,13 +10,13 @@ import java.util.concurrent.Executors;
 /**
  * usage: java bin/lib/TrainingConsul.java PORT
  *
- * <p>Answers a single 'quorumvip elect' as Consul does, on the loopback interface, until it is ended. For the ahead-of-time
- * cache: the JVM writes down what the program loads meanwhile.
+ * <p>A fake Consul for a single 'quorumvip elect', used to train the ahead-of-time cache. It listens on the loopback
+ * interface until it is killed.
  */
 final class TrainingConsul {
     private static final String SESSION = "adf4238a-882b-9ddc-4a9d-5b6758e4159e";
 
-    /** How long a request waits for a change of the key. There is none. */
+    /** How long a blocking query waits. The key never changes meanwhile. */
     private static final long CHANGE_WITHIN_MILLIS = 500;
 
     /** The key's entry; empty while nobody has the lock. */

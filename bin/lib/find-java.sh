@@ -2,11 +2,11 @@
 # sets 'program', its own name for messages.
 # shellcheck shell=sh disable=SC2154
 
-# newest_jar PREFIX: of several builds the last; empty where there is none.
+# newest_jar PREFIX: prints the most recently built jar, or nothing.
 newest_jar() {
     newest=
     for candidate in "$1"[0-9]*.jar; do
-        # -nt is not in POSIX, and yet in every sh that systems have: dash, bash, busybox.
+        # -nt is not in POSIX, but dash, bash and busybox support it.
         # shellcheck disable=SC3013
         case $candidate in
             *-sources.jar | *-javadoc.jar | *-tests.jar) ;;
@@ -16,8 +16,8 @@ newest_jar() {
     printf '%s' "$newest"
 }
 
-# class_path JAR DIRECTORY: JAR and the libraries in DIRECTORY, without what another version of quorum-vip left there. Always in
-# this order, as the ahead-of-time cache has them; the JVM's own 'lib/*' is in the directory's order.
+# class_path JAR DIRECTORY: prints JAR and the libraries in DIRECTORY, except the jars of other quorum-vip versions. The order is
+# fixed, because it must match the ahead-of-time cache. The JVM would expand 'lib/*' in directory order.
 class_path() {
     LC_ALL=C
     own=${1##*/}
@@ -32,7 +32,7 @@ class_path() {
     done
 }
 
-# The 'release' file of a JDK tells its version without the cost of starting it.
+# Reads the version from the JDK's 'release' file, which is faster than starting the JVM.
 is_recent() {
     [ -x "$1/bin/java" ] || return 1
     if [ -r "$1/release" ]; then

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Writes a .deb, .rpm or .tar.gz file. Sourced by bin/package.
-# Each write_ function takes TREE VERSION ARCH OUTPUT-DIRECTORY. Its work files lie beside TREE.
+# Each write_ function takes TREE VERSION ARCH OUTPUT-DIRECTORY, and puts its temporary files beside TREE.
 
-# glibc_of TREE: the newest version of the C library that the runtime asks for.
+# glibc_of TREE: prints the newest glibc version that the runtime requires.
 glibc_of() {
     find "$1/$PROGRAM/jre" -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -uV | sed -n '$s/GLIBC_//p'
 }

@@ -1,19 +1,18 @@
 # shellcheck shell=bash
-# Puts the program together for machines that have neither a checkout nor Java: /opt/quorumvip, the same in packages and in the
-# image. Sourced by bin/package and bin/image.
+# Assembles /opt/quorumvip, the self-contained installation in the packages and the image. Sourced by bin/package and bin/image.
 
 PROGRAM=opt/quorumvip
 
-# What the agent and the operator use of Java, and what the libraries look for: no desktop, no compiler, no debugger. jdk.net is
-# asked for by reflection, and java.sql and java.xml by libraries that would go without them if they found out in time.
+# The Java modules that the agent, the operator and their libraries need. jdk.net is loaded by reflection. Some libraries need
+# java.sql and java.xml only in order to load.
 JAVA_MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 
-# When everything that is built here was last modified, in seconds since 1970.
+# Prints the modification time for all built files, in seconds since the epoch.
 build_moment() {
     date -u -d "$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)</.*:\1:p' "$ROOT/pom.xml")" +%s
 }
 
-# need_jars BUILD MODULE...: builds them if BUILD is not empty, or complains that they are missing.
+# need_jars BUILD MODULE...: builds the jars if BUILD is not empty. Fails if they are missing.
 need_jars() {
     local build=$1 module
     shift
@@ -26,7 +25,7 @@ need_jars() {
     done
 }
 
-# can_start ARCH: whether this machine can start an agent of that architecture. Says why not.
+# can_start ARCH: whether this machine can start an agent of that architecture. If not, prints the reason.
 can_start() {
     if [[ $1 != "$(own_arch)" ]]; then
         say "NOT STARTED: this machine cannot run programs for $1"
@@ -47,26 +46,26 @@ can_link() {
     [[ -d $1/jmods ]] || [[ $("$1/bin/jlink" -J-Duser.language=en --help 2> /dev/null) == *"run-time image enabled"* ]]
 }
 
-# link_runtime JDK TREE: the Java runtime, of a JDK for the machines that it is for. One with jmods can be another architecture's.
+# link_runtime JDK TREE: links the Java runtime from a JDK for the target architecture. Cross-linking requires a JDK with jmods.
 link_runtime() {
     local jdk=$1 target=$2/$PROGRAM/jre jlink=("$1/bin/jlink")
     [[ ! -d $jdk/jmods ]] || jlink=("$JAVA_HOME/bin/jlink" --module-path "$jdk/jmods")
     mkdir -p "${target%/*}"
     # jlink runs its plugins in the order of their identity hashes, and the result depends on it. So all objects get the same hash.
     jlink+=(-J-XX:+UnlockExperimentalVMOptions -J-XX:hashCode=2)
-    # It ends before the second compiler pays off.
+    # jlink is too short-lived to benefit from the C2 compiler.
     jlink+=(-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC)
     "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
         --no-man-pages --compress zip-6 --output "$target"
     rm -rf "$target/legal" "$target"/bin/{keytool,jwebserver,rmiregistry}
 }
 
-# require_arch ARCH: one that there are packages and images for.
+# require_arch ARCH: fails if the architecture is not supported.
 require_arch() {
     [[ $1 == amd64 || $1 == arm64 ]] || die "--arch: '$1' is neither amd64 nor arm64"
 }
 
-# lay_out_jars ARCH TREE MODULE...: the modules' jars with all that they need, and the options of their JVMs.
+# lay_out_jars ARCH TREE MODULE...: copies the modules' jars, their dependencies and the JVM option files.
 lay_out_jars() {
     local arch=$1 program=$2/$PROGRAM module jna_arch=x86-64
     shift 2

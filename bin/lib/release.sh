@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Former releases, for upgrade tests and benchmarks: each is built once on a machine, from its unmodified source. Sourced after
+# Builds earlier releases from their unmodified source, once per machine, for upgrade tests and benchmarks. Sourced after
 # toolchain.sh.
 
 # Prints 'VERSION COMMIT' for each release, oldest first.
@@ -31,11 +31,11 @@ release_name() {
     releases | awk -v name="$1" -v commit="$(release_commit "$1")" 'index(commit, $2) == 1 { name = $1 } END { print name }'
 }
 
-# in_release FILE COMMAND... : runs the command in 'former' unless FILE exists there. One process at a time does so.
+# in_release FILE COMMAND... : runs the command in 'former', under a lock, unless FILE exists there.
 in_release() {
     (
         flock 3 && cd -- "$former" || exit
-        # Maven ends before the second compiler pays off.
+        # Maven is too short-lived to benefit from the C2 compiler.
         [[ -e $1 ]] || MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" "${@:2}" >> "$former.log" 2>&1 3>&-
     ) 3> "$former.lock"
 }
@@ -58,7 +58,7 @@ build_release() {
     in_release unmodified compile_release || die "$1 could not be built; see $former.log"
 }
 
-# build_release_cache VERSION-OR-COMMIT : also its ahead-of-time cache. Its agents work without, and start more slowly.
+# build_release_cache VERSION-OR-COMMIT : builds the release and its ahead-of-time cache. A missing cache is not an error.
 build_release_cache() {
     local cache=agent/target/lib/quorumvip.aot
     build_release "$1"
@@ -66,7 +66,7 @@ build_release_cache() {
     [[ -e $former/$cache ]] || say "$1 has no ahead-of-time cache; see $former.log"
 }
 
-# build_release_package VERSION-OR-COMMIT : also its .deb file, in $former/dist.
+# build_release_package VERSION-OR-COMMIT : builds the release and its .deb file, in $former/dist.
 build_release_package() {
     build_release "$1"
     in_release dist package_release || die "the package of $1 could not be built; see $former.log"
@@ -76,7 +76,7 @@ package_release() {
     bin/package --no-build --format deb --output dist.part && mv dist.part dist
 }
 
-# build_release_image VERSION : also its container image, whose tag is VERSION. Sets 'former_image' to that file.
+# build_release_image VERSION : builds the release and its container image, tagged VERSION. Sets 'former_image' to the image file.
 build_release_image() {
     build_release "$1"
     former_image=$former/image/target/$1-$(dpkg --print-architecture).tar

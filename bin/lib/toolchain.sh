@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# Finds what quorum-vip is built and run with, and installs what is missing with apt. Sourced by the scripts in bin/.
-# After need_jdk JAVA_HOME is set; after need_maven the function maven runs Maven. Nothing is installed that is there.
+# Finds the tools that build and run quorum-vip, and installs missing ones with apt. Sourced by the scripts in bin/.
+# need_jdk sets JAVA_HOME. Call need_maven before the function maven.
 
 JDK_FEATURE=25
 ROOT=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
-# What is fetched or built once on a machine.
+# The cache for downloads and builds that are needed once per machine.
 CACHE_DIR=${XDG_CACHE_HOME:-~/.cache}/quorum-vip
 
 say() {
@@ -16,7 +16,7 @@ die() {
     exit 1
 }
 
-# help_if_asked TEXT ARGUMENT... : answers --help with TEXT.
+# help_if_asked TEXT ARGUMENT... : prints TEXT and exits if an argument is --help or -h.
 help_if_asked() {
     local text=$1 argument
     shift
@@ -32,7 +32,7 @@ project_version() {
     sed -n 's:^  <version>\(.*\)</version>:\1:p' "$ROOT/pom.xml"
 }
 
-# The version with the commit, where git knows it: '0.3.0 (commit 1a2b3c4d)'. Uncommitted changes add '-dirty'.
+# Prints the version, and the commit if known: '0.3.0 (commit 1a2b3c4d)'. Uncommitted changes add '-dirty'.
 build_id() {
     local commit=
     [[ ! -e $ROOT/.git ]] || commit=$(git -C "$ROOT" rev-parse --short=8 HEAD 2> /dev/null) || commit=
@@ -52,7 +52,7 @@ need_root() {
     ((EUID == 0)) || die "$1 needs root: run it with sudo, or as root in a container or virtual machine"
 }
 
-# Waits for other programs that install something meanwhile; apt-get would give up.
+# Waits for concurrent installations, where plain apt-get would fail.
 apt_get() {
     flock /var/lib/apt apt-get -o DPkg::Lock::Timeout=300 "$@"
 }
@@ -60,7 +60,7 @@ apt_get() {
 apt_lists_are_fresh=
 apt_refresh() {
     if [[ -z $apt_lists_are_fresh ]]; then
-        # One unreachable repository of the machine's must not stop us: the install below says what it could not find.
+        # An unreachable repository is not fatal: the installation reports any package that it cannot find.
         apt_get update -qq || say "some apt repositories could not be refreshed; going on"
         apt_lists_are_fresh=1
     fi
@@ -84,8 +84,8 @@ need_program() {
     command -v "$1" > /dev/null || apt_install "$2"
 }
 
-# conda_install DIRECTORY 'PACKAGE...' PROGRAM... : puts these programs of conda-forge's packages into DIRECTORY. Nothing else of
-# them stays. PROGRAM is a path from their bin/. What micromamba said is in DIRECTORY/conda.log.
+# conda_install DIRECTORY 'PACKAGE...' PROGRAM... : installs only these binaries of the conda-forge packages into DIRECTORY. PROGRAM
+# is relative to their bin/. micromamba's output goes to DIRECTORY/conda.log.
 conda_install() {
     local target=$1 work=$1/.conda specs status=0
     read -ra specs <<< "$2"
@@ -101,7 +101,7 @@ conda_install() {
     ((status == 0)) || say "conda-forge did not serve $*: see $target/conda.log"
 }
 
-# Whether DIRECTORY is a whole JDK of at least JDK_FEATURE; its 'release' file tells the version.
+# Whether DIRECTORY is a full JDK of at least version JDK_FEATURE, according to its 'release' file.
 is_recent_jdk() {
     local major
     [[ -x $1/bin/javac && -r $1/release ]] || return 1
@@ -148,14 +148,14 @@ install_jdk() {
     apt_install "$package"
 }
 
-# Under /usr/lib/jvm, where the launchers look and every user may read.
+# Installs into /usr/lib/jvm, which the launchers search and every user can read.
 install_conda_jdk() {
     local fetched=$CACHE_DIR/jdk jdk=/usr/lib/jvm/conda-forge-$JDK_FEATURE-jdk
     local trusted=/etc/ssl/certs/java/cacerts
     say "installing conda-forge's JDK in $jdk"
     conda_install "$fetched" "openjdk=$JDK_FEATURE" ../lib/jvm
     [[ -d $fetched/jvm ]] || return 0
-    # It trusts what this machine trusts, as Debian's JDKs do: a company's proxy, for example.
+    # Uses the machine's trust store, as Debian's JDKs do. It may have the CA of a company proxy, for example.
     [[ ! -r $trusted ]] || ln -sf "$trusted" "$fetched/jvm/lib/security/cacerts"
     chmod -R u=rwX,go=rX "$fetched/jvm"
     mkdir -p /usr/lib/jvm
@@ -189,8 +189,8 @@ need_maven() {
     fi
 }
 
-# What other POMs had packaged would stay beside what these do: other versions of quorum-vip, and of libraries. And Maven would
-# keep a jar whose manifest names another commit.
+# Removes old jars when the POMs or the commit have changed. Otherwise other versions of quorum-vip and its libraries would remain,
+# and Maven would keep a jar whose manifest names another commit.
 remove_other_builds() {
     local poms record=$ROOT/target/poms
     poms=$({ build_id && cat "$ROOT"/pom.xml "$ROOT"/*/pom.xml; } | cksum)
@@ -206,10 +206,10 @@ maven() {
     (cd -- "$ROOT" && "$MAVEN" --batch-mode --no-transfer-progress --threads 1C "-Dbuild.id=$(build_id)" "$@")
 }
 
-# The checks of the test run have not seen the classes that are newer than this file.
+# Classes that are newer than this file were compiled without the static checks.
 UNCHECKED=$ROOT/target/unchecked
 
-# Reads Maven's output, and says how far it is. Debian's awk would say it only at the end: it waits until its buffer is full.
+# Reads Maven's output, and prints the progress. Debian's awk cannot do this, because it buffers its input.
 show_progress() {
     local line fetched=0 module='^\[INFO\] Building quorum-vip ?(.*) [^ ]+ +(\[[0-9]+/[0-9]+\])$'
     while IFS= read -r line; do
@@ -221,8 +221,8 @@ show_progress() {
     done
 }
 
-# quick_maven GOAL-OR-OPTION... : without tests and checks, telling how far it is. All of Maven's output is in target/build.log,
-# whose errors are printed if it fails.
+# quick_maven GOAL-OR-OPTION... : runs Maven without tests and checks, and shows the progress. The full output goes to
+# target/build.log. If the build fails, the errors are printed.
 quick_maven() {
     local log=$ROOT/target/build.log
     mkdir -p "$ROOT/target"
@@ -234,7 +234,7 @@ quick_maven() {
     }
 }
 
-# The modules that quick_maven compiled are compiled once more, with the checks.
+# Removes the classes that quick_maven compiled, so that they are recompiled with the checks.
 check_what_was_not() {
     local target
     [[ -e $UNCHECKED ]] || return 0
@@ -246,14 +246,14 @@ check_what_was_not() {
     rm "$UNCHECKED"
 }
 
-# The agent starts and hands over more quickly with it, and does all the same without.
+# The cache is optional. It speeds up the agent's start and handovers.
 make_aot_cache() {
     need_network_tools
     say "writing the ahead-of-time cache"
     "$ROOT/bin/lib/make-aot-cache" "$ROOT/agent/target/lib/quorumvip.aot"
 }
 
-# What agents and network namespaces need at run time.
+# Installs the runtime dependencies of agents and network namespaces.
 need_network_tools() {
     local library
     need_program ip iproute2
@@ -261,7 +261,7 @@ need_network_tools() {
     for library in /usr/lib/*/libpcap.so.0.8 /usr/lib/libpcap.so.0.8 /lib/*/libpcap.so.0.8; do
         [[ ! -e $library ]] || return 0
     done
-    # Ubuntu 24.04 and Debian 13 renamed the package when time_t grew.
+    # Ubuntu 24.04 and Debian 13 renamed the package for the 64-bit time_t transition.
     if apt_has libpcap0.8t64; then
         apt_install libpcap0.8t64
     else
@@ -269,7 +269,7 @@ need_network_tools() {
     fi
 }
 
-# Runs a main class of the e2e module; with E2E_JAVA_OPTIONS, where set, which win over these.
+# Runs a main class of the e2e module. E2E_JAVA_OPTIONS overrides the default JVM options.
 E2E_JAVA_OPTIONS=()
 run_e2e() {
     local main=$1

@@ -58,11 +58,12 @@ cluster_down() {
     rm -rf "$RUN"
 }
 
-# A network without machines. The hub is the switch between them, and the router between their Pods. It has no route to the host.
+# Creates the network, without machines. The hub switches between the machines and routes between their Pods. It has no route to the
+# host.
 make_empty_cluster() {
     need_no_cluster
     need_cluster_tools
-    # Left over if the host lost its power.
+    # This directory is left over if the host lost power.
     rm -rf "$RUN"
     mkdir -p "$RUN"/{log,images,proxy}
     ip netns add "$HUB"

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The steps of the part 'control-plane' in which API servers and machines fail. Sourced by bin/test-cluster.
 
-# Milliseconds until the VIP has left an API server that ends, or hangs.
+# Time limits in milliseconds for moving the VIP away from an API server that exits or hangs.
 PROMISED_AFTER_EXIT=500
 PROMISED_AFTER_HANG=2000
 

@@ -4,7 +4,7 @@
 
 CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
 
-# In this order. Each is a function step_NAME, and keeps its state in the cluster alone.
+# The steps, in order. Each is a function step_NAME, and keeps no state outside the cluster.
 CONTROL_PLANE_STEPS=(form restarts data-loss install power-cut shutdown slips replace recover reset)
 
 WORKERS=(n1 n2 n3)
@@ -67,7 +67,7 @@ step_install() {
     show_virtual_ips >&2
 }
 
-# None of these mistakes may interrupt the VIP. At the end the workers are gone, and so is the operator.
+# None of these user errors may interrupt the VIP. At the end, the workers and the operator are gone.
 step_slips() {
     local cluster began silence node
     cluster=$(cluster_id) began=$(now)
@@ -117,7 +117,7 @@ step_replace() {
     is_still_cluster "$cluster"
 }
 
-# On the only machine that is left. kubeadm leaves the data directory of the former cluster.
+# Resets the only remaining machine. kubeadm does not remove the old cluster's data directory.
 step_reset() {
     local machine cluster
     machine=$(first_machine) cluster=$(cluster_id)
@@ -169,7 +169,7 @@ cluster_id() {
     status .clusterId
 }
 
-# is_still_cluster ID: every control-plane machine is in it.
+# is_still_cluster ID: checks that every control-plane machine is a member of that cluster.
 is_still_cluster() {
     local machine
     for machine in $(running_machines cp); do
@@ -194,7 +194,7 @@ agrees_on_voters() {
     [[ $(voters "$1") == "$(running_machines cp)" ]] && agent_is_ready "$1"
 }
 
-# api_answers IP: the API server there is ready.
+# api_answers IP: succeeds if the API server at that address is ready.
 api_answers() {
     ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 2 "https://$1:6443/readyz"
 }

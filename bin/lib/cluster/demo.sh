@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What README.md shows of Kubernetes, and a failover: bin/demo --kubernetes, and the part 'manifest' of a run. Sourced by
+# Runs the Kubernetes example of README.md and a failover, for bin/demo --kubernetes and the part 'manifest'. Sourced by
 # bin/test-cluster.
 
 demo() {
@@ -34,7 +34,7 @@ Free addresses for more VirtualIPs and pools: $SUBNET.51/24 to $SUBNET.99/24.
 TEXT
 }
 
-# install_and_fail_over IMAGE: in a new cluster.
+# install_and_fail_over IMAGE: creates a new cluster first.
 install_and_fail_over() {
     cluster_up
     give_image "$1"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Helm in the test cluster, and what guides have their readers type. Sourced by bin/test-cluster.
+# Runs Helm, and the commands printed in the guides, in the test cluster. Sourced by bin/test-cluster.
 
 # guide_commands FILE TEXT [SED-COMMAND]: prints the page's first block of commands that contains TEXT. The sed command adapts it to
 # this cluster. Commands that build or import the image are left out, because the machines have it.
@@ -29,7 +29,7 @@ helm() {
     as_administrator helm "$@"
 }
 
-# install_chart [NAME=VALUE…]: installs or upgrades this checkout's.
+# install_chart [NAME=VALUE…]: installs or upgrades the chart of this checkout.
 install_chart() {
     local value values=()
     for value in "$@"; do

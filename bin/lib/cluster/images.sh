@@ -35,7 +35,8 @@ need_kubernetes_images() {
     mv "$KUBE_IMAGES.part" "$KUBE_IMAGES"
 }
 
-# Debian has etcd 3.5, in which two of kubeadm's flags have other names. It need not sync: a power cut here keeps the page cache.
+# Debian has etcd 3.5, in which two of kubeadm's flags have different names. fsync is off, because a simulated power failure keeps
+# the page cache.
 lay_out_etcd() {
     copy_from_debian "$1" etcd dash
     install -D /dev/stdin "$1/usr/local/bin/etcd" << 'SCRIPT'
@@ -74,7 +75,7 @@ make_image() {
     rm "$1.layer"
 }
 
-# load_image FILE: imports it on the machines that run. The others import it when they start.
+# load_image FILE: imports the image on all running machines. The others import it when they boot.
 load_image() {
     local machine
     [[ -f $1 ]] || die "there is no file $1"

@@ -27,7 +27,7 @@ join_credentials() {
     echo "$(printed_by_init '--token [^ ]+') $(printed_by_init '--discovery-token-ca-cert-hash [^ ]+')"
 }
 
-# join_workers MACHINE…: all at once.
+# join_workers MACHINE…: joins them in parallel.
 join_workers() {
     local machine join pid pids=()
     read -ra join <<< "$(printed_by_init 'kubeadm join [0-9.:]+') $(join_credentials)"
@@ -41,7 +41,7 @@ join_workers() {
     await_nodes "$@"
 }
 
-# await_nodes MACHINE…: waits until they are ready, and records the Pod networks that their CNI configuration has.
+# await_nodes MACHINE…: waits until they are ready, and sets each Node's podCIDR to match its CNI configuration.
 await_nodes() {
     local node network
     for node in "$@"; do

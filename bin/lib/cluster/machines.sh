@@ -16,7 +16,7 @@ address_of() {
     echo "$SUBNET.$(number "$1")"
 }
 
-# start_node MACHINE…: powers them on. Each has its disk from before, if any, and a new network stack.
+# start_node MACHINE…: powers them on. Each keeps its previous disk, if any, and gets a new network stack.
 start_node() {
     local machine
     [[ -e /run/netns/$HUB ]] || die "there is no cluster: run 'bin/test-cluster up' first"
@@ -63,7 +63,7 @@ kill_node() {
     done
 }
 
-# The first process of the machine's PID namespace. All others end with it.
+# Prints the init process of the machine's PID namespace. Killing it kills all other processes.
 init_of() {
     local parent
     parent=$(cat "$RUN/node-$1.pid" 2> /dev/null) || die "$1 is not running"
@@ -114,7 +114,7 @@ make_cgroups() {
     cat /sys/fs/cgroup/cpuset/cpuset.mems > "/sys/fs/cgroup/cpuset/$1/cpuset.mems"
 }
 
-# remove_cgroups BEGINNING-OF-NAME
+# remove_cgroups PREFIX
 remove_cgroups() {
     local cgroup
     for cgroup in /sys/fs/cgroup/"$1"* /sys/fs/cgroup/*/"$1"*; do

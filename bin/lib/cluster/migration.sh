@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# Services that another load balancer serves move to quorum-vip, as docs/kubernetes/LOAD-BALANCER.md says. Sourced by bin/test-cluster.
+# Migrates Services from another load balancer, following docs/kubernetes/LOAD-BALANCER.md. Sourced by bin/test-cluster.
 
-# As the guide says. All at once takes until the operators have been replaced.
+# The guide's limits, in milliseconds. Migrating all Services at once takes until the operator Pods have been replaced.
 PROMISED_MIGRATION=2000
 PROMISED_MIGRATION_AT_ONCE=60000
 
-# Each with its address there. Two share one.
+# The Services and their addresses on the other load balancer. Two share an address.
 ELSEWHERE=("blog $SUBNET.60" "mail $SUBNET.61" "dns $SUBNET.62" "dns-tcp $SUBNET.62" "wiki $SUBNET.63")
 
-# What a cluster with MetalLB has: its annotations on Services, addresses in their status, and somebody who answers for these.
+# Simulates MetalLB: creates Services with its annotations and with addresses in their status, and starts a fake speaker.
 serve_elsewhere() {
     local service
     kube apply -f - > /dev/null << YAML
@@ -37,8 +37,8 @@ YAML
     done
 }
 
-# In place of MetalLB's speaker: while a Service is a load balancer without a class, n1 answers for its address. That is on no interface
-# that virtual IPs use, as with a speaker, which answers by itself.
+# A fake MetalLB speaker: n1 answers for the address of every LoadBalancer Service without a class. As with the real speaker, the
+# address is not on an interface that virtual IPs use.
 speak() {
     local name type ip
     local -A served=()
@@ -84,7 +84,7 @@ YAML
     kube delete service "${ELSEWHERE[@]% *}" --timeout=60s > /dev/null
 }
 
-# migrate "SERVICE…" IP: those that share an address together.
+# migrate "SERVICE…" IP: migrates Services that share an address together.
 migrate() {
     local addresses
     addresses=$(addresses_of "$1")
@@ -93,7 +93,7 @@ migrate() {
     wait_until 10 "$2 answers" answers "$2"
 }
 
-# addresses_of "SERVICE…": inside of the cluster and outside.
+# addresses_of "SERVICE…": prints their cluster IPs and external IPs.
 addresses_of() {
     local service
     for service in $1; do
@@ -105,7 +105,7 @@ has_addresses() {
     [[ $(addresses_of "$1") == "$2" ]]
 }
 
-# migrated SERVICE IP: what its clients noticed.
+# migrated SERVICE IP: reports the outage that its clients saw.
 migrated() {
     local silence promised=$PROMISED_MIGRATION
     [[ $1 != wiki ]] || promised=$PROMISED_MIGRATION_AT_ONCE

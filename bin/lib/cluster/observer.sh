@@ -16,7 +16,7 @@ now() {
     echo "${EPOCHREALTIME/,/.}"
 }
 
-# replies_since TIME: prints 'MILLISECONDS-SINCE-THEN MACHINE' for each.
+# replies_since TIME: prints 'MILLISECONDS-SINCE-TIME MACHINE' for each reply.
 replies_since() {
     awk -F '[][]|ttl=1| time=' -v since="$1" '/ ttl=1.* ms/ && $2 >= since {
         printf "%d %s%d\n", ($2 - since) * 1000, $4 < 20 ? "cp" : "n", $4 % 10

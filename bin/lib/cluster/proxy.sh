@@ -1,16 +1,16 @@
 # shellcheck shell=bash
 # kube-proxy on the nodes of the test cluster. They share its configuration. Sourced by bin/test-cluster.
 
-# The first one is what kube-proxy does unless told otherwise.
+# The first mode is kube-proxy's default.
 PROXY_MODES=(iptables nftables ipvs)
 NO_IPVS="this machine's kernel has no IPVS (ip_vs)"
 
-# kernel_has MODE: what the other modes need, the agents need as well.
+# kernel_has MODE: checks only IPVS, because the agents have the same requirements as the other modes.
 kernel_has() {
     [[ $1 != ipvs || -e /proc/net/ip_vs ]] || modprobe --quiet ip_vs 2> /dev/null
 }
 
-# usable_proxy_mode MODE: prints it, or the default where the kernel lacks it.
+# usable_proxy_mode MODE: prints MODE, or the default if the kernel does not support it.
 usable_proxy_mode() {
     [[ " ${PROXY_MODES[*]} " == *" $1 "* ]] || die "--proxy-mode: one of ${PROXY_MODES[*]}, not '$1'"
     if kernel_has "$1"; then
@@ -21,9 +21,9 @@ usable_proxy_mode() {
     fi
 }
 
-# configure_proxies MODE: each that runs ends when it sees that, and its node starts it anew.
+# configure_proxies MODE: each running kube-proxy exits when it sees the change, and its node restarts it.
 configure_proxies() {
-    # The limit of connections is the whole machine's.
+    # maxPerCore is 0, because the conntrack limit applies to the whole host.
     cat > "$RUN/proxy/config.yaml" << PROXY
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration

@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# What 'bin/test-cluster run' does, and what was promised of it. Sourced by bin/test-cluster.
+# Implements 'bin/test-cluster run', and compares its measurements with their targets. Sourced by bin/test-cluster.
 # shellcheck disable=SC2034
 
 VIP=$SUBNET.5
 
-# In this order.
+# The parts, in order.
 PARTS=(migration faults upgrades traffic routed manifest release control-plane)
 
-# What is promised, in milliseconds. A fault ends a run only where it is far from that (LONGEST_OUTAGE): here all nodes, the client and
-# the control plane share one machine, and a pause of that machine is no fault of ours. So the summary says what was kept, for a person.
+# The targets, in milliseconds. A run fails only above LONGEST_OUTAGE, because the nodes, the client and the control plane share one
+# host, which may pause. The summary shows which targets were met.
 PROMISED_INSTALLATION=60000
 PROMISED_READY=10000
 PROMISED_HANDOVER=50
@@ -16,14 +16,14 @@ PROMISED_FAILOVER=600
 
 SUMMARY=()
 
-# promise WHAT MILLISECONDS PROMISED: notes for the summary whether that was kept.
+# promise WHAT MILLISECONDS PROMISED: records for the summary whether the target was met.
 promise() {
     local verdict=ok
     (($2 <= $3)) || verdict=OVER
     SUMMARY+=("$(printf '%-4s  %5d ms of %5d  %s' "$verdict" "$2" "$3" "$1")")
 }
 
-# timed WHAT PROMISED COMMAND…: notes how long the command took.
+# timed WHAT PROMISED COMMAND…: runs the command, and records its duration.
 timed() {
     local began
     began=$(date +%s%3N)
@@ -114,7 +114,7 @@ is_wanted() {
     return 1
 }
 
-# Builds the image and sets $image, unless that names one.
+# Builds the image and sets $image, unless it is already set.
 need_image() {
     if [[ -z $image ]]; then
         "$ROOT/bin/image" >&2
@@ -127,11 +127,11 @@ need_image() {
 give_image() {
     say "loading the image"
     load_image "$1"
-    # Gigabytes may still be on their way to the disk, and what agents write would wait behind them.
+    # Gigabytes may still be waiting for writeback, and would delay the agents' writes.
     sync
 }
 
-# install_first CHECKOUT [SED-COMMAND]: its chart into a cluster that has never had it.
+# install_first CHECKOUT [SED-COMMAND]: installs the checkout's chart for the first time.
 install_first() {
     by_the_guide "$1" charts/quorum-vip/README.md 'helm install quorum-vip charts/quorum-vip' "${2:-}"
     all_agents_ready

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Faults in the test cluster, and what clients notice of them. Sourced by bin/test-cluster.
+# Injects faults into the test cluster, and measures the outages. Sourced by bin/test-cluster.
 
 bring_about_faults() {
     scenario "the holder's agent is told to stop" delete_holder_pod "$PROMISED_HANDOVER"
@@ -9,19 +9,19 @@ bring_about_faults() {
     scenario "operator, API server and etcd are dead, and the holder's agent is killed" kill_without_control_plane "$PROMISED_FAILOVER"
 }
 
-# All have caught up, or a fault would take the quorum with it, and their start is over: in earnest they have run for days. The
-# chart has an upgrade wait as long after each agent (minReadySeconds).
+# Waits until all agents have caught up and warmed up, as in production. Otherwise a fault could break the quorum. In an upgrade,
+# the chart waits equally long after each agent (minReadySeconds).
 settled() {
     all_agents_ready
     sleep 10
 }
 
-# answers IP: to a client.
+# answers IP: succeeds if the address answers the client's ping.
 answers() {
     ip netns exec "$CLIENT" ping -c 1 -W 0.2 -n "$1"
 }
 
-# holders IP: the node that has the address on its interface; two would be the end of it all.
+# holders IP: prints the nodes that have the address on their interface.
 holders() {
     local namespace
     for namespace in /run/netns/"$PREFIX"-{cp,n}[1-9]; do
@@ -31,10 +31,10 @@ holders() {
     done
 }
 
-# Milliseconds. With the profile balanced a crash costs some 600 on a machine that is not busy; here all nodes share one.
+# In milliseconds. With the balanced profile, a crash costs about 600 ms on an idle machine, but here all nodes share one host.
 LONGEST_OUTAGE=5000
 
-# scenario WHAT FAULT PROMISED: brings about a fault of the holder, measures how long the VIP answers nobody, and mends the fault.
+# scenario WHAT FAULT PROMISED: injects a fault on the holder, measures the outage, and repairs the fault.
 scenario() {
     local what=$1 fault=$2 promised=$3 holder new outage
     settled
@@ -54,7 +54,7 @@ scenario() {
     "mend_$fault" "$holder"
 }
 
-# Says which in $holder.
+# Succeeds if exactly one node holds the VIP. Sets $holder.
 one_holder() {
     holder=$(holders "$VIP")
     [[ $holder =~ ^(cp|n)[1-9]$ ]]
@@ -65,7 +65,7 @@ held_elsewhere() {
     holders "$VIP" | grep -qvx "$1"
 }
 
-# Builds what asks.
+# Builds the probe that pings the VIPs.
 need_probe() {
     need_network_tools
     need_jdk
@@ -73,9 +73,9 @@ need_probe() {
     quick_maven --projects e2e --also-make package
 }
 
-# watch_clients IP…: notes from now on when they answer a client.
+# watch_clients IP…: starts recording when these addresses answer the client.
 watch_clients() {
-    # Emptied first, or the wait below could match the former watcher's line.
+    # Truncates the log first, so that the wait below cannot match the previous watcher's line.
     : > "$RUN/log/clients.log"
     run_e2e dev.quorumvip.e2e.probe.EchoWatch "$CLIENT" "$@" > "$RUN/log/clients.log" 2>&1 &
     CLIENTS_WATCHER=$!
@@ -83,19 +83,19 @@ watch_clients() {
     sed -n 's/^asking //p' "$RUN/log/clients.log" > "$RUN/clients.pid"
 }
 
-# The end of that: what clients saw is in the log, of each virtual IP.
+# Stops the recording. The log then has a line of results for each virtual IP.
 watched_clients() {
     kill -TERM "$(< "$RUN/clients.pid")"
     rm "$RUN/clients.pid"
     wait "$CLIENTS_WATCHER" || true
 }
 
-# longest_silence IP: milliseconds in which it answered no client.
+# longest_silence IP: prints the longest outage, in milliseconds.
 longest_silence() {
     awk -v ip="$1" '$1 == ip { print $2 }' "$RUN/log/clients.log"
 }
 
-# lost_replies IP: of some 200 each second.
+# lost_replies IP: prints the number of lost replies. The client sends about 200 requests per second.
 lost_replies() {
     awk -v ip="$1" '$1 == ip { print $3 }' "$RUN/log/clients.log"
 }
@@ -109,7 +109,7 @@ delete_holder_pod() {
 }
 mend_delete_holder_pod() { :; }
 
-# kill_java NODE agent|operator: its process there, if there is one.
+# kill_java NODE agent|operator: kills that process on the node, if it is running.
 # shellcheck disable=SC2016
 kill_java() {
     on_node "$1" bash -c 'for p in /proc/[0-9]*; do
@@ -138,7 +138,7 @@ mend_cut_off_holder() {
 kill_without_control_plane() {
     local node
     kill_node cp1
-    # The kubelets start them anew, but without an API server they can do nothing.
+    # The kubelets restart the operators, which can do nothing without an API server.
     for node in $(running_nodes); do
         kill_java "$node" operator
     done

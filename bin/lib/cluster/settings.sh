@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Names and places of the test cluster, and what its parts have in common. Sourced by bin/test-cluster.
+# Names, paths and shared functions of the test cluster. Sourced by bin/test-cluster.
 # shellcheck disable=SC2034
 
-# Everything that the cluster makes on the machine, network namespaces and cgroups, has this at the beginning of its name.
+# The prefix of all network namespaces and cgroups that the cluster creates.
 PREFIX=qvtc
 HUB=$PREFIX-hub
 CLIENT=$PREFIX-client
@@ -11,7 +11,7 @@ SUBNET=192.0.2
 CLIENT_IP=$SUBNET.100
 CLUSTER_CACHE=$CACHE_DIR/test-cluster
 ROOTFS=$CLUSTER_CACHE/rootfs
-# What one cluster leaves on disk: gone with 'down'.
+# The cluster's files. 'down' removes them.
 RUN=$CLUSTER_CACHE/run
 RELEASE_NAMESPACE=quorum-vip
 
@@ -37,7 +37,7 @@ logged() {
     "${@:2}" >> "$RUN/log/$1.log" 2>&1 || die "'${*:2}' failed:"$'\n'"$(tail -n 15 "$RUN/log/$1.log")"
 }
 
-# wait_until SECONDS WHAT COMMAND…: until it succeeds.
+# wait_until SECONDS WHAT COMMAND…: repeats the command until it succeeds.
 wait_until() {
     local deadline=$((SECONDS + $1)) what=$2
     shift 2
@@ -47,18 +47,18 @@ wait_until() {
     done
 }
 
-# start NAME COMMAND…: in the background, with its log and its process id under that name.
+# start NAME COMMAND…: runs the command in the background. Its log and PID file get that name.
 start() {
     local name=$1
     shift
     : > "$RUN/log/$name.log"
     setsid "$@" >> "$RUN/log/$name.log" 2>&1 < /dev/null &
     echo $! > "$RUN/$name.pid"
-    # The shell need not say how it ended.
+    # Suppresses the shell's message when the job is killed.
     disown $!
 }
 
-# stop NAME: the process that 'start' started, if it is still there.
+# stop NAME: kills the process that 'start' started, if it is still running.
 stop() {
     local pid
     [[ -f $RUN/$1.pid ]] || return 0
@@ -90,11 +90,11 @@ need_cluster_tools() {
     need_kubernetes_images
 }
 
-# Anew where it has other packages than it must have.
+# Creates the nodes' root file system, or recreates it if the package list has changed.
 make_debian() {
     [[ $(cat "$ROOTFS/.complete" 2> /dev/null) != "$NODE_PACKAGES" ]] || return 0
     say "making a Debian for the nodes in $ROOTFS"
-    # The images of Kubernetes contain its files.
+    # The Kubernetes images contain files from the root file system.
     rm -rf "$ROOTFS" "$CLUSTER_CACHE/images"
     mkdir -p "$ROOTFS"
     debootstrap --variant=minbase --include="$NODE_PACKAGES" trixie "$ROOTFS" "${DEBIAN_MIRROR:-http://deb.debian.org}/debian" \

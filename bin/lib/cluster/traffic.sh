@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# What the clients of a Service of type LoadBalancer get through kube-proxy, in each of its modes. Sourced by bin/test-cluster.
+# Tests the traffic of a LoadBalancer Service in each mode of kube-proxy. Sourced by bin/test-cluster.
 
 SHOP_IP=$SUBNET.70
-# The client's machine has it.
+# An address that the client machine already uses.
 TAKEN_IP=$SUBNET.71
 
 show_traffic() {
@@ -45,7 +45,7 @@ show_service() {
     kube delete service shop --timeout=60s > /dev/null
 }
 
-# With the policy Cluster a Pod sees an address of the node that passed the request on: on that node itself, its Pods' gateway.
+# With externalTrafficPolicy Cluster, a Pod sees an address of the forwarding node. On that node itself, it sees the Pod gateway.
 comes_in_by_the_holder() {
     local answers
     answers=$(client_asks "$SHOP_IP") || return
@@ -61,7 +61,7 @@ is_reached_from_inside() {
     done
 }
 
-# hides_other_ports NODE: the kubelet, which listens on all addresses of the holder, and node ports answer at the node's own alone.
+# hides_other_ports NODE: checks that the kubelet's port and the node port answer at the node's address, but not at the Service's.
 hides_other_ports() {
     local port address
     address=$(address_of "$1")
@@ -76,7 +76,7 @@ leaves_with_the_address() {
     [[ $(pod_asks "$1" "$CLIENT_IP") == "elsewhere $SHOP_IP" ]]
 }
 
-# The Service 'taken' shows no address, or every node would keep for its Pods what is sent to the machine that has it.
+# The Service 'taken' must show no address. Otherwise every node would divert traffic for the other machine to its own Pods.
 leaves_others_alone() {
     local node
     wait_until 30 "the Service 'taken' is told that another machine has its address" is_warned taken AddressConflict
@@ -91,14 +91,14 @@ is_warned() {
     [[ -n $(kube get events --field-selector "involvedObject.name=$1,reason=$2" -o name) ]]
 }
 
-# answers_where_it_is IP: with the policy Local.
+# answers_where_it_is IP: checks that only the holder's Pod answers, and sees the client's address (externalTrafficPolicy Local).
 answers_where_it_is() {
     local answers
     answers=$(client_asks "$1") || return
     [[ $(sort -u <<< "$answers") == "$(holders "$1") $CLIENT_IP" ]]
 }
 
-# The address leaves a node whose Pod serves no more.
+# Checks that the address leaves a node whose Pod no longer serves.
 follows_its_pods() {
     local former pod
     former=$(holders "$SHOP_IP")

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# Upgrades in the test cluster: what clients notice while every agent, or every operator, is replaced. Sourced by bin/test-cluster.
+# Measures outages while all agents, or all operators, are replaced in the test cluster. Sourced by bin/test-cluster.
 
-# In the order of their names, on three nodes one each. The last one is a Service's.
+# One VIP for each of the three nodes, sorted by name. The last one belongs to a Service.
 UPGRADE_VIPS=("$VIP" "$SUBNET.51" "$SUBNET.52")
 
-# In a rolling upgrade of N agents a VIP that went to the next one each time would move N times.
+# If a VIP always moved to the next agent to be replaced, a rolling upgrade of N agents would move it N times.
 MOST_MOVES=2
 
 more_virtual_ips() {
@@ -33,7 +33,7 @@ shows() {
     [[ $(kube get service "$1" -o jsonpath='{.status.loadBalancer.ingress[*].ip}') == "$2" ]]
 }
 
-# upgrade WHAT MOVES COMMAND…: says what each VIP's clients saw while the command had all Pods replaced.
+# upgrade WHAT MOVES COMMAND…: runs a command that replaces all Pods, and reports each VIP's moves and outage.
 upgrade() {
     local what=$1 most=$2 ip watcher began=$SECONDS
     settled
@@ -54,7 +54,7 @@ upgrade() {
     done
 }
 
-# said WHAT IP MOST: what was recorded of it; an end to it all if it moved more often, or did not answer for very long.
+# said WHAT IP MOST: reports the VIP's moves and outage. Fails after more than MOST moves, or a very long outage.
 said() {
     local moves silence
     moves=$(changes_of_neighbour "$2" "$RUN/log/neighbours.log")
@@ -65,7 +65,7 @@ said() {
     ((silence <= LONGEST_OUTAGE)) || die "that is longer than $LONGEST_OUTAGE ms"
 }
 
-# changes_of_neighbour IP FILE: how often another MAC address took its place, in what 'ip monitor neigh' wrote.
+# changes_of_neighbour IP FILE: counts the changes of MAC address in the output of 'ip monitor neigh'.
 changes_of_neighbour() {
     awk -v ip="$1" '$1 == ip {
         for (i = 2; i < NF; i++) if ($i == "lladdr") {
@@ -82,7 +82,7 @@ upgrade_everything() {
         operator.podAnnotations.revision=second
 }
 
-# change_values KIND/NAME NAME=VALUE…: has Helm change a Pod template, and waits until all Pods have it.
+# change_values KIND/NAME NAME=VALUE…: changes a Pod template with Helm, and waits for the rollout.
 change_values() {
     install_chart "${@:2}"
     rolled_out "$1"
@@ -93,7 +93,7 @@ rolled_out() {
         die "the upgrade did not end: see $RUN/log/rollout.log"
 }
 
-# upgrade_release IMAGE: from the previous release to this checkout, in a cluster of its own, by both guides.
+# upgrade_release IMAGE: installs the previous release in a new cluster, and upgrades it to this checkout, following the guides.
 # shellcheck disable=SC2154 # build_release_image sets them
 upgrade_release() {
     local before
@@ -116,7 +116,7 @@ upgrade_release() {
     services_have_kept "$before"
 }
 
-# The first Service is deleted again, so that the others would get other addresses if they were assigned anew. Two share one.
+# The first Service is deleted, so that a reallocation would change the other Services' addresses. Two share an address.
 services_from_a_pool() {
     kube apply -f - > /dev/null << YAML
 apiVersion: quorumvip.io/v1alpha1
@@ -142,12 +142,13 @@ YAML
     kube wait --for=jsonpath='{.status.loadBalancer.ingress[0].ip}' "service/$1" --timeout=30s > /dev/null || die "the Service $1 gets no address"
 }
 
-# Prints 'NAME IP' for each.
+# Prints 'NAME IP' for each LoadBalancer Service.
 service_addresses() {
     kube get services -o jsonpath='{range .items[?(@.spec.type=="LoadBalancer")]}{.metadata.name} {.status.loadBalancer.ingress[*].ip}{"\n"}{end}'
 }
 
-# services_have_kept ADDRESSES: as service_addresses printed them. A new Service shows that the new operator is at work.
+# services_have_kept ADDRESSES: compares with the earlier output of service_addresses. A new Service shows that the new operator is
+# running.
 services_have_kept() {
     local now name ip
     service_from_the_pool later TCP

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Web servers in the test cluster, in a Pod on each node and on the client's machine, which is no node. They answer with the name of
-# their machine and the address of who asks. Sourced by bin/test-cluster.
+# Web servers for the test cluster: a Pod on each node, and one server on the client machine. They reply with their machine's name
+# and the client's address. Sourced by bin/test-cluster.
 
 start_web_servers() {
     local tree=$RUN/web
@@ -33,7 +33,7 @@ YAML
     kube rollout status daemonset/web --timeout=60s > "$RUN/log/rollout.log" || die "the Pods do not start: see $RUN/log/rollout.log"
 }
 
-# offer SERVICE IP: has these Pods behind a Service with that address, as long as they have the label 'open'.
+# offer SERVICE IP: creates a Service with that address for the web Pods that have the label 'open'.
 offer() {
     kube apply -f - > /dev/null << YAML
 apiVersion: v1
@@ -47,7 +47,7 @@ spec:
 YAML
 }
 
-# web_on NODE: the Pod there.
+# web_on NODE: prints the name of the web Pod on that node.
 web_on() {
     kube get pods -l app=web --field-selector "spec.nodeName=$1" -o name
 }
@@ -57,22 +57,22 @@ node_asks() {
     on_node "$1" busybox wget -q -T 2 -O - "http://$2/"
 }
 
-# pod_asks NODE IP: the Pod on that node does.
+# pod_asks NODE IP: sends a request from the web Pod on that node.
 pod_asks() {
     kube exec "$(web_on "$1")" -- /bin/busybox wget -q -T 2 -O - "http://$2/"
 }
 
-# client_asks IP: twenty times; fails if one request gets no answer.
+# client_asks IP: sends twenty requests, and fails if any gets no answer.
 client_asks() {
     ip netns exec "$CLIENT" curl --silent --fail --fail-early --max-time 2 "http://$1/?[1-20]"
 }
 
-# hears_from IP:PORT: the client, anything at all.
+# hears_from IP:PORT: succeeds if the client gets any HTTP response.
 hears_from() {
     ip netns exec "$CLIENT" curl --silent --output /dev/null --max-time 1 "http://$1/"
 }
 
-# hears_nothing_from IP:PORT: not even that nobody listens.
+# hears_nothing_from IP:PORT: succeeds only on a timeout, not on a refused connection.
 hears_nothing_from() {
     local status=0
     hears_from "$1" || status=$?
@@ -80,8 +80,8 @@ hears_nothing_from() {
     ((status == 28))
 }
 
-# watch_web IP: notes from now on when it answers the client, in microseconds. An attempt to connect that is lost costs 50 ms, and a
-# request that was sent to a node before it died 150 ms: to give up sooner would count answers of a busy machine as lost.
+# watch_web IP: starts recording the time of each response, in microseconds. A lost connection attempt costs 50 ms, and a request to
+# a node that then dies costs 150 ms. Shorter timeouts would count a busy machine's responses as lost.
 watch_web() {
     # shellcheck disable=SC2016
     start customer ip netns exec "$CLIENT" bash -c 'while true; do
@@ -91,7 +91,7 @@ watch_web() {
     wait_until 10 "$1 answers the client" test -s "$RUN/log/customer.log"
 }
 
-# The end of that: prints the milliseconds of the longest time from one answer to the next.
+# Stops the recording, and prints the longest gap between two responses, in milliseconds.
 watched_web() {
     stop customer
     awk 'last && $1 - last > longest { longest = $1 - last } { last = $1 } END { printf "%d\n", longest / 1000 }' "$RUN/log/customer.log"

@@ -1,20 +1,20 @@
 # shellcheck shell=bash
-# Writes container images from a directory, with tar alone: no engine, no root, and the same input gives the same bytes. The file
-# is an OCI layout and a Docker archive at once: 'ctr image import', 'docker load', 'podman load' and 'skopeo copy' take it.
-# Sourced by bin/image and bin/test-cluster.
+# Writes reproducible container images with tar, without a container engine or root. The file is both an OCI layout and a Docker
+# archive, so 'ctr image import', 'docker load', 'podman load' and 'skopeo copy' accept it. Sourced by bin/image and
+# bin/test-cluster.
 
-# struct vfs_cap_data of linux/capability.h, revision 2: cap_net_admin (12) and cap_net_raw (13) permitted. Not effective: the kernel
-# would refuse the execution itself where a container may not have them, and nobody would say why.
+# struct vfs_cap_data of linux/capability.h, revision 2, with cap_net_admin (12) and cap_net_raw (13) permitted. The effective bit
+# is off: otherwise exec would fail without explanation in a container that lacks these capabilities.
 NETWORK_CAPABILITIES='\x00\x00\x00\x02\x00\x30\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00'
 
-# add_to TAR TREE OWNER [PAX-OPTION [TAR-OPTION...]]: the files whose names are read.
+# add_to TAR TREE OWNER [PAX-OPTION [TAR-OPTION...]]: appends the files that are listed on standard input.
 add_to() {
     tar --append --file "$1" --directory "$2" --no-recursion --files-from - --numeric-owner --owner "$3" --group "$3" --format posix \
         --pax-option "exthdr.name=%d/%f.pax,delete=atime,delete=ctime${4:-}" "${@:5}"
 }
 
-# write_layer TREE TAR PATTERN [OTHERS]: the paths of TREE that match PATTERN and not OTHERS. Paths in OWN_PATHS belong to IMAGE_USER,
-# and those in CAPABLE_PATHS give the network's capabilities to who executes them.
+# write_layer TREE TAR PATTERN [OTHERS]: archives the paths of TREE that match PATTERN but not OTHERS. Paths in OWN_PATHS belong to
+# IMAGE_USER, and those in CAPABLE_PATHS get the network capabilities as file capabilities.
 write_layer() {
     local tree=$1 tar=$2 paths path
     paths=$(cd -- "$tree" && find . -mindepth 1 -printf '%P\n' | LC_ALL=C sort | grep -E -- "$3" | grep -Ev -- "${4:-^$}")
@@ -22,8 +22,9 @@ write_layer() {
     for path in "${CAPABLE_PATHS[@]}"; do
         grep -Fxq -- "$path" <<< "$paths" || continue
         paths=$(grep -Fxv -- "$path" <<< "$paths")
-        # tar takes no zeros in an attribute's value: they are put in place of a text of the same length. And it writes one only at
-        # the beginning of an archive, for a file that needs an extended header anyway, as for a part of a second.
+        # tar accepts no NUL bytes in an attribute's value, so sed replaces a placeholder of the same length. tar writes the
+        # attribute only at the start of an archive, and only for a file that needs an extended header anyway. The fractional mtime
+        # forces one.
         add_to "$tar" "$tree" 0 ',SCHILY.xattr.security.capability:=@CAPABILITY-20-BYTE@' \
             --mtime "@$(stat --format %Y "$tree/$path").5" <<< "$path"
         grep -aq '@CAPABILITY-20-BYTE@' "$tar" || die "this tar writes no attributes: $(tar --version | head -n 1)"
@@ -54,7 +55,7 @@ descriptor() {
     printf '{"mediaType":"application/vnd.oci.image.%s","digest":"sha256:%s","size":%d%s}' "$1" "$(digest "$2")" "$(wc -c < "$2")" "${3:-}"
 }
 
-# containerd wants the registry in a name, and takes none for Docker's.
+# containerd requires a registry in the image name, and does not default to docker.io.
 qualified() {
     case $1 in
         localhost/* | *[.:]*/*) printf '%s' "$1" ;;
@@ -63,8 +64,8 @@ qualified() {
     esac
 }
 
-# write_image FILE NAME:TAG ARCH CREATED RUN LAYER.tar...: RUN is how it is run, as the members of an OCI configuration's 'config'.
-# Layers from the lowest to the highest. Prints the image's digest.
+# write_image FILE NAME:TAG ARCH CREATED RUN LAYER.tar...: RUN has the members of the OCI configuration's 'config' object. Layers
+# are listed from bottom to top. Prints the image's digest.
 write_image() {
     local file=$1 name=$2 arch=$3 moment=$4 created run=$5 work layer contents=() layers='' manifest config
     created=$(date -u -d "@$moment" +%Y-%m-%dT%H:%M:%SZ)

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# The image of BIRD. Sourced by bin/image, whose options and functions it uses.
+# Builds the BIRD image. Sourced by bin/image, whose options and functions it uses.
 # shellcheck disable=SC2154
 
-# BIRD is linked with libssh, and that with OpenSSL and Kerberos.
+# BIRD links against libssh, which links against OpenSSL and Kerberos.
 BIRD_PACKAGES=(base-files libc6 bird2 libssh-4 libssl3t64 libzstd1 zlib1g libgssapi-krb5-2 libkrb5-3 libk5crypto3 libkrb5support0 libcom-err2
     libkeyutils1)
 

@@ -1,17 +1,18 @@
 # shellcheck shell=bash
-# Debian's packages, of a release that need not be this machine's, without root. Sourced by bin/image and bin/package.
+# Fetches and unpacks Debian packages without root, for a release that may differ from the host's. Sourced by bin/image and
+# bin/package.
 
 # shellcheck disable=SC2034
 DEBIAN_RELEASE=13
 DEBIAN_SUITE=trixie
 DEBIAN_MIRROR=${DEBIAN_MIRROR:-http://deb.debian.org}
 
-# What the image takes files from: the C library; libpcap and what it is linked with; setpriv and env, which start the agent;
-# and what says which Debian it is. Debian's JDK is linked with the C++ library and zlib.
+# The packages that the image takes files from: the C library, libpcap and its dependencies, setpriv and env for starting the agent,
+# and the release identification. Debian's JDK links against the C++ library and zlib.
 BASE_PACKAGES=(base-files libc6 libc-bin libgcc-s1 libstdc++6 zlib1g libpcap0.8t64 libdbus-1-3 libsystemd0 libcap2 libcap-ng0 util-linux coreutils)
 JDK_PACKAGES=("openjdk-$JDK_FEATURE-jdk-headless" "openjdk-$JDK_FEATURE-jre-headless")
 
-# fetch_packages ARCH DIR PACKAGE...: the newest of the release, security updates included, verified by apt.
+# fetch_packages ARCH DIR PACKAGE...: downloads the latest versions, including security updates. apt verifies them.
 fetch_packages() {
     local arch=$1 directory=$2 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
     local state=$CACHE_DIR/image-apt-$DEBIAN_SUITE-$arch
@@ -51,14 +52,14 @@ CONF
     (cd -- "$directory" && APT_CONFIG=$state/apt.conf apt-get download -qq "$@")
 }
 
-# package_file DIR NAME: the one .deb of that name.
+# package_file DIR NAME: prints the path of the package's .deb file. There must be exactly one.
 package_file() {
     local found=("$1/$2"_*.deb)
     [[ ${#found[@]} == 1 && -f ${found[0]} ]] || die "$1 must have one .deb of $2, and has: ${found[*]}"
     printf '%s\n' "${found[0]}"
 }
 
-# unpack DIR NAME TARGET PATTERN...: those files of a package, as tar's wildcards name them.
+# unpack DIR NAME TARGET PATTERN...: extracts the package's files that match tar's wildcard patterns.
 unpack() {
     local file target=$3
     file=$(package_file "$1" "$2")
@@ -66,7 +67,7 @@ unpack() {
     dpkg-deb --fsys-tarfile "$file" | tar --extract --no-same-owner --directory "$target" --wildcards "$@"
 }
 
-# debian_jdk DIR TARGET: the JDK of the packages in DIR, as far as a runtime is linked from it; prints where it is.
+# debian_jdk DIR TARGET: extracts the jmods from the JDK package in DIR, and prints the JDK's path.
 debian_jdk() {
     mkdir -p "$2"
     unpack "$1" "openjdk-$JDK_FEATURE-jdk-headless" "$2" './usr/lib/jvm/*/jmods/*'

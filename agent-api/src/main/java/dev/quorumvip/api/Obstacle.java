@@ -68,7 +68,7 @@ public enum Obstacle {
         return effect == Effect.NONE;
     }
 
-    /** Whether it keeps the virtual IP from the member, and does not end by itself. */
+    /** Whether it prevents or discourages placement on the member, and does not resolve by itself. */
     public boolean needsAction() {
         return effect == Effect.EXCLUDES || effect == Effect.LAST_RESORT;
     }
@@ -78,7 +78,7 @@ public enum Obstacle {
         return effect == Effect.EXCLUDES || effect == Effect.DELAYS;
     }
 
-    /** What follows that many members as the subject of a sentence, such as {@code is drained} or {@code are drained}. */
+    /** The predicate of a sentence about that many members, such as {@code is drained} or {@code are drained}. */
     public String predicate(int members) {
         String[] verbAndRest = text.split(" ", 2);
         String plural = switch (verbAndRest[0]) {
@@ -95,7 +95,7 @@ public enum Obstacle {
         return this == NOT_LISTED || this == NOT_SELECTED;
     }
 
-    /** Whether the member has found this out by itself, for one virtual IP. {@link VipStatus#unable} has only these. */
+    /** Whether the member reports this itself, for one virtual IP. {@link VipStatus#unable} has only these. */
     public boolean isInability() {
         return compareTo(UNCHECKED) >= 0 && compareTo(ADVERTISE_FAILED) <= 0;
     }

@@ -1,9 +1,9 @@
 /**
- * Asking an agent: the one client of its REST face, for the command line and for the operator.
+ * The client for the agent's REST API, used by the command line and the operator.
  *
- * <p>{@link dev.quorumvip.client.AgentClient} is the door. It needs an {@link dev.quorumvip.client.Endpoint} and says in
- * an {@link dev.quorumvip.client.AgentCallException} what went wrong. {@link dev.quorumvip.client.EventFeed} is a stream
- * of events that goes on.
+ * <p>Start at {@link dev.quorumvip.client.AgentClient}. It connects to an {@link dev.quorumvip.client.Endpoint}, and
+ * throws {@link dev.quorumvip.client.AgentCallException} on failure. {@link dev.quorumvip.client.EventFeed} is a
+ * continuous stream of events.
  */
 @NullMarked
 package dev.quorumvip.client;

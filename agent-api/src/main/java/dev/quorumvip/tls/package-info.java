@@ -1,10 +1,10 @@
 /**
- * Who is who among agents and operator, by certificates of the installation's own CA.
+ * Authenticates agents and the operator with certificates from the installation's own CA.
  *
- * <p>{@link dev.quorumvip.tls.TlsIdentity} is the door: it reads a certificate, its key and the CA from PEM files, reads
- * them again when they change, and gives the managers and contexts that TLS is done with. What a certificate lets its
- * owner do is its {@link dev.quorumvip.tls.TlsRole}, a DNS name among its subject alternative names. Host names and
- * addresses are not looked at: nodes change theirs, and the CA signs for nobody else.
+ * <p>Start at {@link dev.quorumvip.tls.TlsIdentity}. It reads a certificate, its key and the CA from PEM files, reloads
+ * them when they change, and provides the TLS managers and contexts. A certificate's {@link dev.quorumvip.tls.TlsRole},
+ * a DNS name among its subject alternative names, determines its permissions. Host names and addresses are not
+ * verified, because they can change, and the CA signs only for this installation.
  */
 @NullMarked
 package dev.quorumvip.tls;

@@ -1,4 +1,4 @@
-/** What the tests of several modules use. */
+/** Test utilities that several modules share. */
 @NullMarked
 package dev.quorumvip.testing;
 

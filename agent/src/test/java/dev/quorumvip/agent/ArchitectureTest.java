@@ -52,7 +52,7 @@ class ArchitectureTest {
             "elect",
             "cli");
 
-    /** Decides; everything it needs to know is handed to it. */
+    /** The core makes decisions only from its arguments. */
     private static final String[] CORE = {
         "..agent.model.cluster..",
         "..agent.model.check..",
@@ -68,8 +68,8 @@ class ArchitectureTest {
     };
 
     /**
-     * Those of the core's classes that act on what the others decide: they set timers on the agent's loop, propose to the
-     * log and wait for answers.
+     * The core classes that execute decisions: they set timers on the agent's loop, propose log entries and wait for
+     * answers.
      */
     private static final Set<String> ACTORS = Set.of(
             "EligibilityReporter",
@@ -122,7 +122,7 @@ class ArchitectureTest {
             "LeaseLog",
             "LocalHolder");
 
-    /** Acts through ports and asks a clock that it was given. */
+    /** These packages do I/O only through ports, and use an injected clock. */
     private static final String[] PORTS_AND_THEIR_USERS = {
         "..agent.model",
         "..agent.serving",
@@ -284,7 +284,7 @@ class ArchitectureTest {
                     "..agent.runtime.metrics..",
                     "..agent.app.config..");
 
-    /** What decides is told the time and what the log says, and leaves it to others to act on the answer. */
+    /** Decision logic receives the time and the replicated state as arguments, and has no side effects. */
     @ArchTest
     static final ArchRule whatDecidesKnowsNeitherLoopNorLog = noClasses()
             .that(decide())
@@ -303,7 +303,7 @@ class ArchitectureTest {
             .resideInAnyPackage(CORE)
             .should(catchEverything());
 
-    /** The election by Consul is a program of its own: it knows nothing of what agents agree on, and how. */
+    /** Election by Consul is independent of the agents' protocol and state. */
     @ArchTest
     static final ArchRule theElectorKnowsNoAgent = noClasses()
             .that()
@@ -336,7 +336,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..agent.elect..");
 
-    /** What it decides, it decides from what it is handed; so it can be tried out without a network. */
+    /** Its decisions depend only on its arguments, so it can be tested without a network. */
     @ArchTest
     static final ArchRule theElectionWaitsForNothing = noClasses()
             .that()
@@ -353,7 +353,7 @@ class ArchitectureTest {
             .resideInAnyPackage("java.util.concurrent..", "java.net.http..", "java.nio..");
 
     /**
-     * Adapters are chosen where the agent or the elector is put together, and by the commands that look at a machine
+     * Adapters are chosen only where the agent or the elector is assembled, and by commands that inspect a machine
      * without an agent.
      */
     @ArchTest
@@ -383,7 +383,9 @@ class ArchitectureTest {
                     "..agent.runtime.metrics..",
                     "..agent.net.rest..");
 
-    /** The core reports typed facts. The listed classes word reasons for the log, for a failed start, or for a check's result. */
+    /**
+     * The core reports typed facts. The listed classes format reasons for the log, a failed start or a check's result.
+     */
     @ArchTest
     static void theCoreMakesNoSentenceForUsers(JavaClasses unused) {
         Stream<Path> core = Stream.of("quorum", "placement", "serving", "model/state", "model/finding")
@@ -423,7 +425,7 @@ class ArchitectureTest {
                         // They reword an error for display, and decide nothing.
                         "InstanceReader",
                         "VipAddressSyntax",
-                        // They read the words of the kernel, the JDK, Ratis, Consul or Kubernetes.
+                        // They parse messages of the kernel, the JDK, Ratis, Consul or Kubernetes.
                         "AgentClient",
                         "Causes",
                         "ConsulClient",
@@ -442,7 +444,7 @@ class ArchitectureTest {
     static final ArchRule packagesFormNoCycle =
             slices().matching("dev.quorumvip.agent.(**)").should().beFreeOfCycles();
 
-    /** Leaves out the tests, wherever a build tool has put them. */
+    /** Excludes test classes, whatever their output directory. */
     static final class WithoutTests implements ImportOption {
         private static final String TESTS = ArchitectureTest.class
                 .getProtectionDomain()

@@ -1,4 +1,4 @@
-/** The Helm chart, judged by what Helm makes of it and by what an API server thinks of that. */
+/** Tests that render the Helm chart, and validate the output with an API server. */
 @NullMarked
 package dev.quorumvip.charts;
 

@@ -21,7 +21,7 @@ class DefinitionFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"virtualips.quorumvip.io-v1.yml", "virtualippools.quorumvip.io-v1.yml"})
-    void theChartHasTheDefinitionThatTheJavaTypesSay(String name) throws IOException {
+    void theChartsDefinitionMatchesTheJavaTypes(String name) throws IOException {
         String wanted = CompletedDefinition.of(name);
         Files.writeString(Path.of("target", name), wanted);
 
@@ -33,7 +33,9 @@ class DefinitionFileTest {
                 .hasContent(wanted);
     }
 
-    /** What a pool hands on must mean what it means in a VirtualIP; but one health check is left for the Service's own. */
+    /**
+     * A template's fields must match those of a VirtualIP, except that one health check is reserved for the Service.
+     */
     @Test
     void aPoolsTemplateHasTheFieldsOfAVirtualIp() throws IOException {
         Map<String, JSONSchemaProps> spec = spec("virtualips.quorumvip.io-v1.yml");

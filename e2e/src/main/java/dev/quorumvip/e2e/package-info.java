@@ -1,6 +1,6 @@
 /**
- * Real agents on a network of namespaces, watched from outside: what the integration tests, the soak run and the demo
- * share.
+ * Runs real agents in network namespaces, and observes them from outside. Shared by the integration tests, the soak
+ * test and the demo.
  */
 @NullMarked
 package dev.quorumvip.e2e;

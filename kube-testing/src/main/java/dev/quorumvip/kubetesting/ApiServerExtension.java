@@ -10,15 +10,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * An API server for all test classes of a run, from before the first that has this until after the last: whoever leaves objects
- * behind that others may stumble over, deletes them. Where there are no programs for it, a class is skipped, and says so.
+ * Provides one API server that all test classes of a run share. A test must delete objects that could affect other
+ * tests. If the binaries are missing, the class is skipped with a message.
  *
  * <pre>
  * &#64;RegisterExtension
  * static final ApiServerExtension KUBE = new ApiServerExtension();
  * </pre>
  *
- * The programs are those that {@code KUBE_ASSETS} names, which {@code bin/test} sets.
+ * The binaries are in the directory {@code KUBE_ASSETS}, which {@code bin/test} sets.
  */
 public final class ApiServerExtension implements BeforeAllCallback, AfterAllCallback {
     private @Nullable ApiServer server;
@@ -31,7 +31,7 @@ public final class ApiServerExtension implements BeforeAllCallback, AfterAllCall
             String why = test + " is skipped: it needs an API server, and " + KubeAssets.VARIABLE
                     + " names no directory with its programs. bin/test makes one; for Maven alone: export "
                     + KubeAssets.VARIABLE + "=$(bin/lib/kube-assets)";
-            // Maven shows no reasons of its own.
+            // Maven does not print why a test was skipped.
             System.err.println(why);
             throw new TestAbortedException(why);
         }
@@ -44,7 +44,7 @@ public final class ApiServerExtension implements BeforeAllCallback, AfterAllCall
                         ApiServer.class);
     }
 
-    /** The server, between the first test's begin and the last one's end. */
+    /** The server. It is available only while the test class runs. */
     public ApiServer server() {
         if (server == null) {
             throw new IllegalStateException("no test of the class is running");
@@ -52,12 +52,12 @@ public final class ApiServerExtension implements BeforeAllCallback, AfterAllCall
         return server;
     }
 
-    /** A client that may do everything. */
+    /** A client with administrator privileges. */
     public KubernetesClient admin() {
         return server().admin();
     }
 
-    /** The end of the run closes it. */
+    /** The server keeps running until the end of the test run. */
     @Override
     public void afterAll(ExtensionContext context) {
         server = null;

@@ -1,9 +1,9 @@
 /**
- * A real Kubernetes API server for tests, without anything else of a cluster: objects are stored, validated and watched, and
- * whoever asks needs the right to, but no controller acts on them and no kubelet runs a pod.
+ * A real Kubernetes API server for tests. It stores, validates and watches objects, and authorizes requests, but there
+ * are no controllers or kubelets.
  *
- * <p>{@link dev.quorumvip.kubetesting.ApiServerExtension} is how a test gets one, {@link
- * dev.quorumvip.kubetesting.ApiServer} what it gets.
+ * <p>Tests use {@link dev.quorumvip.kubetesting.ApiServerExtension} to get an
+ * {@link dev.quorumvip.kubetesting.ApiServer}.
  */
 @NullMarked
 package dev.quorumvip.kubetesting;

@@ -42,11 +42,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the agents one cluster, and its members in step with the nodes: asks {@link FormationPlanner} and {@link
- * NodeMembershipPlanner} what to do, twice a second, and does it. What fails is tried again the next time.
+ * Forms the agents' cluster, and synchronizes its members with the nodes. Twice a second, it executes the steps of
+ * {@link FormationPlanner} and {@link NodeMembershipPlanner}. Failed steps are retried in the next iteration.
  *
- * <p>All of that rests on Nodes, Pods and VirtualIPs as the API server has them. A replica that is cut off from it goes on to
- * read agents, but changes nothing of them: another one may lead by now, and would undo it, or have it undone.
+ * <p>The decisions depend on the API server's Nodes, Pods and VirtualIPs. A replica that cannot reach the API server
+ * keeps reading from the agents but changes nothing, because another replica may be the leader by now.
  */
 final class ClusterController extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterController.class);
@@ -55,16 +55,16 @@ final class ClusterController extends Loop {
 
     private static final Duration TICK = Duration.ofMillis(500);
 
-    /** Informers have read again by then what is in Kubernetes, when the API server is back: they ask each 1.6 s at least. */
+    /** The time that informers need to catch up after the API server is back. They retry at least every 1.6 s. */
     private static final Duration CAUGHT_UP = Duration.ofSeconds(2);
 
     /** Kubernetes forgets Events after an hour. */
     private static final Duration REPORT_AGAIN = Duration.ofMinutes(30);
 
-    /** What was done is seen by then, if it was. */
+    /** A successful change appears in the view within this time. */
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(5);
 
-    /** Agents of a recovered cluster have heard of the recovery by then, and have left it. */
+    /** After a recovery, agents leave the lost cluster within this time. */
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(30);
 
     private final QuorumWatch watch;
@@ -90,15 +90,15 @@ final class ClusterController extends Loop {
     private final Map<String, Long> reported = new HashMap<>();
     private final Map<String, String> failures = new HashMap<>();
 
-    /** What the agents have done, and may not have shown yet. */
+    /** Steps that the agents have accepted, but that may not appear in the view yet. */
     private final Map<MemberStep, Long> done = new HashMap<>();
 
     /**
-     * One that does nothing yet.
+     * Creates a controller without starting it.
      *
      * @param recovery advances a requested recovery, and returns whether the store now records a new cluster
-     * @param report tells people something about the node of that name
-     * @param conditions those that VirtualIPs have on nodes; empty before they have been read
+     * @param report posts an Event about the node of that name
+     * @param conditions the node expressions of the VirtualIPs; empty until they have been read
      * @param mandate whether no other replica can be leading
      */
     ClusterController(
@@ -135,7 +135,7 @@ final class ClusterController extends Loop {
         super.start();
     }
 
-    /** The cluster that was written down; empty if there is none, or it was not read yet. */
+    /** The recorded cluster id; empty if there is none, or it has not been read yet. */
     Optional<String> cluster() {
         return cluster;
     }
@@ -151,7 +151,7 @@ final class ClusterController extends Loop {
             if (!nodes.known() || !pods.known()) {
                 say("the nodes and the agent Pods have not been listed yet");
             } else if (watch.view().equals(QuorumView.NOTHING)) {
-                // Where agents are in two clusters, the view depends on it.
+                // If the agents are in two clusters, the view depends on the recorded cluster.
                 remember();
                 say("the operator is still reading the agents' state");
             } else if (isUpToDate()) {
@@ -173,7 +173,7 @@ final class ClusterController extends Loop {
         long now = nanos.getAsLong();
         if (!mandate.getAsBoolean()) {
             cutOffAt = Optional.of(now);
-            // For how long nodes have been gone is counted anew, and who founded the cluster is read anew.
+            // Restarts the timers for missing nodes, and reads the founding record again.
             membership = new NodeMembershipPlanner();
             known = null;
             say("membership changes are paused because the Lease was not renewed recently");
@@ -203,7 +203,7 @@ final class ClusterController extends Loop {
         }
     }
 
-    /** The view may lag behind the list of agents; both must have been the same for a while. */
+    /** The view may lag behind the list of agents, so both must be stable for a while. */
     private void noteAgents(List<AgentPod> listed) {
         Set<String> now = listed.stream().map(AgentPod::rest).collect(Collectors.toSet());
         now.addAll(watch.view().agents().stream()
@@ -265,7 +265,7 @@ final class ClusterController extends Loop {
         }
     }
 
-    /** What was written down may be what is waited for: a person can take it away. */
+    /** Also drops the cached founding record, because a user may delete the record to end the wait. */
     private void await(String why, boolean warning) {
         if (!warning) {
             say(why);
@@ -374,7 +374,7 @@ final class ClusterController extends Loop {
         void on(AgentApi api) throws AgentCallException;
     }
 
-    /** Asks, and warns of a refusal once. */
+    /** Calls the agent, and logs each distinct failure once. */
     private boolean asked(String what, AgentPod agent, Call call) {
         try {
             call.on(agents.to(agent));
@@ -382,7 +382,7 @@ final class ClusterController extends Loop {
             return true;
         } catch (AgentCallException e) {
             if (e.reason().filter(ProblemReason.ALREADY_MEMBER::equals).isPresent()) {
-                // It was seen before it was in.
+                // The agent has become a member since it was last queried.
                 return false;
             }
             String why = String.valueOf(e.getMessage());

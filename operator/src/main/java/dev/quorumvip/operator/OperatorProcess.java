@@ -30,27 +30,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One replica of the operator: a client of Kubernetes' API, probes, and a {@link ReconcilingTerm} for as long as it leads.
- */
+/** One replica of the operator: a Kubernetes client, the probes, and a {@link ReconcilingTerm} while it leads. */
 final class OperatorProcess {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
 
     private static final String LEASE = "quorum-vip-operator";
 
-    /** The first of the pauses, which double up to 32 times as long: a server that is back is noticed within two seconds. */
+    /** The initial backoff. It doubles up to 32 times this value, so a server that is back is noticed within 2 s. */
     private static final int WATCH_AGAIN_MILLIS = 50;
 
     private static final int REQUEST_MILLIS = 5_000;
 
     /**
-     * How often the API server is asked whether it is there, on the connection that the watches use. One that went without a
-     * word, as with a load balancer in between or a node that lost its power, would be listened to for minutes. It is given up
-     * after two of these, which leaves time to renew the Lease by another.
+     * The ping interval of the watch connections. Without pings, a silently dropped connection (behind a load balancer,
+     * or after a power failure) would go unnoticed for minutes. It is closed after two intervals, which leaves time to
+     * renew the Lease on another connection.
      */
     private static final int PING_MILLIS = 3_000;
 
-    /** It cannot start, and why. */
+    /** The operator cannot start. */
     static final class StartException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -63,7 +61,7 @@ final class OperatorProcess {
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /** What ends each part that has begun, the last one first. */
+    /** The shutdown actions of the started components, in reverse order. */
     private final Deque<Runnable> ends = new ArrayDeque<>();
 
     private volatile @Nullable Leadership leadership;
@@ -136,7 +134,7 @@ final class OperatorProcess {
                 .log("operator started");
     }
 
-    /** A Pod that is older than its Secret does not have it for a while. */
+    /** If the Pod is older than its Secret, the Secret is not mounted for a while. */
     private TlsFiles identity(TlsFiles mounted, SecretKeeper keeper) throws StartException {
         if (settings.secrets().tls().isEmpty() || Files.exists(mounted.certificate())) {
             return mounted;
@@ -159,13 +157,13 @@ final class OperatorProcess {
                     .build();
             return new KubernetesClientBuilder().withConfig(config).build();
         } catch (RuntimeException e) {
-            // Fabric8 passes on what its parsers throw.
+            // Fabric8 propagates its parsers' exceptions.
             throw new StartException(
                     "cannot use the Kubernetes API (check the service account or KUBECONFIG): " + Reason.of(e), e);
         }
     }
 
-    /** Lets go of everything; false if that was done before. */
+    /** Stops all components. Returns false if they were already stopped. */
     synchronized boolean stop() {
         if (stopped.getCount() == 0) {
             return false;
@@ -190,7 +188,7 @@ final class OperatorProcess {
         return contending == null ? Optional.empty() : contending.trouble();
     }
 
-    /** A replica that stands by is as ready as the one that acts. */
+    /** A standby replica is ready too. */
     private Optional<String> notReady() {
         return leadership == null && alone == null ? Optional.of("the operator is starting") : Optional.empty();
     }

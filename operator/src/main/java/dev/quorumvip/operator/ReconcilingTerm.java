@@ -45,13 +45,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All that a replica does while it leads; made anew for each term. */
+/** The components that run while this replica leads. Each term gets a new instance. */
 final class ReconcilingTerm implements Term {
     private static final Logger LOG = LoggerFactory.getLogger(ReconcilingTerm.class);
 
     private static final int RECONCILERS = 16;
 
-    /** Of one VirtualIP: more than a deletion's polls, and an end to a race with another operator that says otherwise. */
+    /** The rate limit per VirtualIP. It allows a deletion's polling, but throttles a conflict with another operator. */
     private static final int RECONCILES_A_SECOND = 20;
 
     private static final Duration START_AGAIN = Duration.ofMillis(250);
@@ -157,17 +157,17 @@ final class ReconcilingTerm implements Term {
         starter.start();
     }
 
-    /** The API server may be away now; a term goes on none the less. */
+    /** Runs on its own thread, because the term continues while the API server is unavailable. */
     private void startReconciling() {
         try {
             startOperator();
-            // Later than VirtualIPs, whose status is to be right first.
+            // Services start after VirtualIPs, whose status must be corrected first.
             served.await(VirtualIPPool.class);
             services.start();
             reconciling = true;
             LOG.info("reconciling");
         } catch (InterruptedException e) {
-            // The term ends before it had all begun.
+            // The term ended during startup.
         }
     }
 
@@ -209,7 +209,10 @@ final class ReconcilingTerm implements Term {
         return Surroundings.of(nodes.addresses(), watch.view().vips().values());
     }
 
-    /** Between Pods and nodes nothing is to depend on where a VirtualIP is. */
+    /**
+     * The destinations that are exempt from egress NAT. Traffic between Pods and nodes must not depend on a VIP's
+     * holder.
+     */
     private List<String> inside(List<String> named) {
         return Stream.of(
                         named.stream(),
@@ -219,12 +222,12 @@ final class ReconcilingTerm implements Term {
                 .toList();
     }
 
-    /** For what is made before it. */
+    /** Gives access to the reconciler for components that are constructed before it. */
     private VirtualIPReconciler vips() {
         return reconciler;
     }
 
-    /** One that is still to begin to reconcile is about to. */
+    /** A term that is still starting counts as live. */
     @Override
     public boolean live() {
         return watch.live()
@@ -257,13 +260,13 @@ final class ReconcilingTerm implements Term {
             try {
                 part.close();
             } catch (Exception e) {
-                // The others are to be closed all the same.
+                // Continues with the remaining components.
                 LOG.atWarn().setCause(e).log("a component did not shut down cleanly");
             }
         }
     }
 
-    /** Passes on what the watch tells. */
+    /** Forwards the watch's notifications. */
     private final class Listener implements QuorumListener {
         @Override
         public void changed(QuorumView before, QuorumView now) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The keeper, a turn at a time, with agents, nodes and what was written down in memory. */
+/** Runs the controller one turn at a time, with agents, nodes and the founding record in memory. */
 class ClusterControllerTest {
     private static final String ZONE = "example.org/room";
 
@@ -136,7 +136,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void changesNothingOfAgentsWhileAnotherReplicaMayLead() {
+    void changesNoAgentWhileAnotherReplicaMayLead() {
         store.known = new Founding(List.of(), Optional.of(CLUSTER));
         agents.vips.put("web", told("web", VipState.HELD, "n1"));
         watch.start();
@@ -150,7 +150,7 @@ class ClusterControllerTest {
         assertThat(changes()).isEmpty();
         mandate.set(true);
         keeper.tick();
-        // What is known of nodes may be as old as the Lease was.
+        // The node cache may be as stale as the Lease was.
         assertThat(changes()).isEmpty();
         later(Duration.ofSeconds(10));
         keeper.tick();
@@ -208,9 +208,9 @@ class ClusterControllerTest {
         assertThat(changes()).contains("label n1");
     }
 
-    /** A new replica would take the labels of conditions away that it does not know of yet. */
+    /** A new replica would otherwise remove the labels of conditions that it has not read yet. */
     @Test
-    void labelsNobodyBeforeItKnowsWhatVirtualIpsAskOfNodes() {
+    void labelsNoMemberBeforeTheNodeExpressionsAreKnown() {
         store.known = new Founding(List.of(), Optional.of(CLUSTER));
         conditions = Optional.empty();
         watch.start();
@@ -224,7 +224,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void foundsAnewAfterWhatWasWrittenDownOfALostClusterWasDeleted() {
+    void foundsANewClusterAfterTheLostClustersRecordWasDeleted() {
         store.known = new Founding(List.of("10.0.0.1:8800"), Optional.of("lost"));
         agents.clusters.clear();
         watch.start();
@@ -240,7 +240,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void choosesFoundersFromDifferentZonesByTheLabelThatAgentsGoBy() {
+    void choosesFoundersFromDifferentZonesByTheAgentsZoneLabel() {
         agents.clusters.clear();
         watch.start();
         awaitAnswers();
@@ -252,12 +252,12 @@ class ClusterControllerTest {
     }
 
     @Test
-    void closesWithoutHavingBegun() {
+    void closesWithoutBeingStarted() {
         keeper.close();
         assertThat(keeper.live()).isFalse();
     }
 
-    /** Four of them, the first two in one room. */
+    /** Four nodes, of which the first two are in one zone. */
     private static final class Nodes implements NodeSource {
         @Override
         public List<NodeFacts> list() {

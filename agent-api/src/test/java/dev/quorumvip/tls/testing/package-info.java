@@ -1,4 +1,4 @@
-/** Certificates for tests, of this module and of others. */
+/** Test certificates that several modules share. */
 @NullMarked
 package dev.quorumvip.tls.testing;
 

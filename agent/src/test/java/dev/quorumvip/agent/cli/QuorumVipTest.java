@@ -30,7 +30,7 @@ class QuorumVipTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "status ", "vip ", "vip set ", "members ", "members remove ", "events "})
-    void tellsItsVersion(String command) {
+    void printsItsVersion(String command) {
         Execution version = Execution.of((command + "--version").split(" "));
 
         version.succeeded();
@@ -70,7 +70,7 @@ class QuorumVipTest {
                 "events --since",
                 "events --http a:1,b"
             })
-    void refusesWrongUsageWithTwo(String line) {
+    void exitsWithTwoOnAUsageError(String line) {
         Execution wrong = Execution.of(line.isEmpty() ? new String[0] : line.split(" "));
 
         assertThat(wrong.code()).isEqualTo(2);
@@ -112,7 +112,7 @@ class QuorumVipTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"status", "vip list", "vip set", "vip delete", "members list", "members remove", "events"})
-    void everyCommandExplainsItself(String line) {
+    void everyCommandHasHelp(String line) {
         Execution help = Execution.of((line + " --help").split(" "));
 
         help.succeeded();

@@ -26,7 +26,7 @@ class VipSetOptionsTest {
             --check=web=listening://:80   | /healthChecks/0/interval | "100ms"
             --check=proxy=process:haproxy | /healthChecks/0/process  | {"name":"haproxy"}
             """)
-    void takesTheFormsThatAFileTakes(String option, String field, String value) {
+    void acceptsTheSameFormatsAsAFile(String option, String field, String value) {
         VipSetOptions options = new VipSetOptions();
         QuorumVip.configured(new CommandLine(options)).parseArgs(option);
         assertThat(Json.tree(DefinitionFiles.complete(options.spec(List.of("192.0.2.5/24"))))

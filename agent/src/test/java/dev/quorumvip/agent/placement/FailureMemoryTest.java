@@ -42,7 +42,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void trustsWhoNeverFailed() {
+    void trustsANodeThatNeverFailed() {
         assign(A);
         assertThat(trust(A)).isEqualTo(Trust.FULL);
         assertThat(trust(B)).isEqualTo(Trust.FULL);
@@ -50,7 +50,7 @@ class FailureMemoryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY"})
-    void passesOverForTheLockDelayAndTrustsLittleForTwiceAsLongEachTime(TransitionReason failure) {
+    void skipsANodeForTheLockDelayAndDoublesItsPenaltyEachTime(TransitionReason failure) {
         Duration span = FailureMemory.SHORTEST;
         for (int i = 0; i < 6; i++) {
             assign(A);
@@ -73,7 +73,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void whereAStrangerWasNobodyIsTrustedForTwiceAsLongEachTime() {
+    void anAddressConflictBacksOffAllNodesExponentially() {
         Duration span = FailureMemory.SHORTEST;
         for (int i = 0; i < 5; i++) {
             assign(i % 2 == 0 ? A : B);
@@ -92,7 +92,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void whatIsSaidToBeFreeAgainIsTriedAtOnce() {
+    void anAddressReportedAsFreeIsRetriedImmediately() {
         for (int i = 0; i < 7; i++) {
             assign(A);
             end(TransitionReason.ADDRESS_CONFLICT);
@@ -103,9 +103,12 @@ class FailureMemoryTest {
         assertThat(trust(B)).isEqualTo(Trust.FULL);
     }
 
-    /** It says that it could serve the VIP as soon as it does not have it: that is known only by trying. */
+    /**
+     * The node reports that it can serve the VIP as soon as it no longer holds it. Only another attempt can verify
+     * that.
+     */
     @Test
-    void whoCanOnlyBeTriedRestsForTwiceAsLongEachTimeAndThenComesLast() {
+    void anUnverifiableNodeBacksOffExponentiallyAndThenRanksLast() {
         commit(new Command.SetVip("web", checkedAt("192.0.2.50")));
         Duration span = FailureMemory.SHORTEST;
         for (int i = 0; i < 4; i++) {
@@ -129,7 +132,7 @@ class FailureMemoryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SESSION_EXPIRED", "NODE_RESTARTED"})
-    void bearsOneDeathAndLetsOthersGoFirstAfterMore(TransitionReason death) {
+    void toleratesOneCrashAndPrefersOthersAfterMore(TransitionReason death) {
         assign(A);
         end(death);
         assertThat(trust(A)).isEqualTo(Trust.FULL);
@@ -152,7 +155,7 @@ class FailureMemoryTest {
                 "NODE_RESTARTED"
             },
             mode = EnumSource.Mode.EXCLUDE)
-    void takesNothingAmissThatWasAskedFor(TransitionReason reason) {
+    void doesNotCountRequestedMovesAsFailures(TransitionReason reason) {
         for (int i = 0; i < 5; i++) {
             assign(A);
             end(reason);
@@ -182,7 +185,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void saysWhySomebodyIsPassedOverForAsLongAsThatLasts() {
+    void reportsTheReasonWhileANodeIsSkipped() {
         assign(A);
         assertThat(passedOverFor(A)).isEmpty();
         end(TransitionReason.BIND_FAILED);
@@ -204,7 +207,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void knowsOfAFailureThatIsPlannedForBeforeItIsApplied() {
+    void countsAPlannedFailureBeforeItIsApplied() {
         assign(A);
         memory.observe(state, now);
         release(TransitionReason.BIND_FAILED);
@@ -213,7 +216,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void aLongLockDelayIsMeant() {
+    void respectsALongLockDelay() {
         Duration delay = FailureMemory.LONGEST.multipliedBy(2);
         VipDefinition usual = state.vip("web").orElseThrow().definition();
         commit(new Command.SetVip("web", EditedDefinition.with(usual, "lockDelay", DurationText.of(delay))));
@@ -226,7 +229,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void forgetsWhatIsLongPast() {
+    void forgetsOldFailures() {
         for (int i = 0; i < 4; i++) {
             assign(A);
             end(TransitionReason.BIND_FAILED);
@@ -240,7 +243,7 @@ class FailureMemoryTest {
     }
 
     @Test
-    void aVipOfTheSameNameThatIsDefinedAgainBeginsAnew() {
+    void aRecreatedVipHasNoFailureHistory() {
         assign(A);
         end(TransitionReason.BIND_FAILED);
         commit(new Command.DeleteVip("web"));

@@ -143,14 +143,14 @@ class LeaderControllerTest {
     }
 
     @Test
-    void inACalmClusterASilentNodeIsNoticedAsSoon() {
+    void anIdleClusterDetectsASilentNodeJustAsQuickly() {
         untilCalm();
         renewFor(PROMISE.plusMillis(25), A, B);
         assertThat(outbox.take(Message.Close.class)).isNotEmpty();
     }
 
     @Test
-    void inACalmClusterItLooksLessOften() {
+    void pollsLessOftenInAnIdleCluster() {
         untilCalm();
         defineUnnoticed();
         renewFor(LeaderController.LOOK_AGAIN.multipliedBy(2), A, B, C);
@@ -160,7 +160,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void afterALogEntryItLooksOftenAgain() {
+    void pollsFrequentlyAgainAfterALogEntry() {
         untilCalm();
         bench.run(() -> controller.observe(log.state()));
         tick();
@@ -177,12 +177,12 @@ class LeaderControllerTest {
         assertThat(log.takeProposed()).isEmpty();
     }
 
-    /** Gives the leader something to do, without telling it. */
+    /** Creates work for the leader without notifying it. */
     private void defineUnnoticed() {
         log.append(new Command.SetVip("db", VipDefinition.of(VipAddress.parse("192.0.2.101/24"))));
     }
 
-    /** Lets time pass, with renewals of these nodes. Only the controller's own timers make it look. */
+    /** Advances the time, with renewals of these nodes. Only the controller's own timers wake it. */
     private void renewFor(Duration span, NodeId... nodes) {
         pass(span, () -> List.of(nodes).forEach(this::renew));
     }
@@ -205,7 +205,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void asksWhetherTheVotersWouldCloseShortlyBeforeItsOwnPromiseRunsOut() {
+    void sendsADryRunCloseShortlyBeforeItsOwnPromiseExpires() {
         tick();
         keepAliveFor(PROMISE.minus(VoterTable.AHEAD), A, B);
         assertThat(outbox.take(Message.Close.class))
@@ -218,7 +218,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void asksInTimeWithoutBeingTold() {
+    void asksInTimeWithoutATrigger() {
         keepAliveFor(LIVE, A, B, C);
         Duration halfway = PROMISE.dividedBy(2);
         bench.advance(halfway);
@@ -232,14 +232,14 @@ class LeaderControllerTest {
     }
 
     @Test
-    void asksAgainSoonAsLongAsNobodyAnswers() {
+    void retriesQuicklyWhileNoVoterAnswers() {
         untilAskedToClose();
         bench.advance(Duration.ofMillis(60));
         assertThat(outbox.take(Message.Close.class)).hasSizeGreaterThanOrEqualTo(4);
     }
 
     @Test
-    void expiresAndAssignsAnewInOneEntry() {
+    void expiresAndReassignsInOneEntry() {
         untilAskedToClose();
         closeReply(B, true, CloseVerdict.CLOSED);
         assertThat(outbox.take(Message.Close.class)).contains(new Message.Close(CLUSTER, DEAD, V3, false));
@@ -257,7 +257,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void hasTheLogKeepHowLongAFailoverTook() {
+    void recordsAFailoversDurationInTheLog() {
         untilAskedToClose();
         closeReply(B, true, CloseVerdict.CLOSED);
         bench.clock.advance(Duration.ofMillis(3));
@@ -283,9 +283,9 @@ class LeaderControllerTest {
                         new TransitionTiming(Optional.of(closed), closed + 5, closed + 8, Optional.of(closed + 10))));
     }
 
-    /** So that the next holder need not ask the segment first: the holder has had it, and died before it could say more. */
+    /** The next holder need not probe the segment: the previous holder had bound the address before it died. */
     @Test
-    void anAddressThatWasBoundIsNotAskedForWhenItsHolderDies() {
+    void aBoundAddressIsNotProbedAfterItsHolderDies() {
         untilAskedToClose();
         GrantNumber grant = grantOf("web");
         Message.Renew last = renewal(C, 1, true);
@@ -330,7 +330,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void proposesNothingTwiceWhileOneIsUnderWay() {
+    void doesNotRepeatAPendingProposal() {
         untilAskedToClose();
         closeReply(B, true, CloseVerdict.CLOSED);
         closeReply(B, false, CloseVerdict.CLOSED);
@@ -344,7 +344,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void leavesASessionThatHasOnlyJustOpenedTimeToRenew() {
+    void givesANewSessionTimeToRenew() {
         log.append(new Command.AddMember(D, "d", address(D)), new Command.OpenSession(session(D, 1)));
         bench.run(() -> controller.observe(log.state()));
         keepAliveFor(LIVE.minus(VoterTable.AHEAD).minusMillis(5), A, B, C);
@@ -378,7 +378,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void forgetsItsCasesWhenItLosesTheLead() {
+    void forgetsPendingExpiriesWhenItLosesLeadership() {
         untilAskedToClose();
         closeReply(B, true, CloseVerdict.CLOSED);
         log.lead(false, B);
@@ -393,7 +393,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void placesANewVipOnALivingNodeAtOnce() {
+    void placesANewVipOnALiveNodeImmediately() {
         log.append(new Command.SetVip("db", VipDefinition.of(VipAddress.parse("192.0.2.101/24"))));
         tick();
         assertThat(log.takeOnlyProposal())
@@ -402,7 +402,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void aVipThatNamesItsInterfaceGoesToNobodyButANodeThatHasIt() {
+    void aVipWithANamedInterfaceGoesOnlyToANodeThatHasIt() {
         log.append(new Command.SetVip(
                 "db", VipDefinition.of(VipAddress.parse("192.0.2.101/24")).on(InterfaceChoice.of("vlan7"))));
         tick();
@@ -418,7 +418,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void asksNothingBackForALostInterface() {
+    void revokesNothingForALostInterface() {
         log.append(new Command.SetVip(
                 "db", VipDefinition.of(VipAddress.parse("192.0.2.101/24")).on(InterfaceChoice.of("vlan7"))));
         log.append(new Command.Assign("db", session(B, 1), TransitionReason.FIRST_ASSIGNMENT, 0));
@@ -489,7 +489,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void anHeirThatDidNotTakeOverIsPassedOverForAWhile() {
+    void aSuccessorThatDidNotTakeOverIsSkippedForAWhile() {
         keepAliveFor(SuccessorChooser.NEWCOMER, A, B, C);
         holdWeb();
         keepAliveFor(Duration.ofSeconds(9), A, B, C);
@@ -499,7 +499,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void aNodeThatHasOnlyJustComeIsNotAskedToLead() {
+    void aNodeThatHasJustStartedIsNotAskedToLead() {
         holdWeb();
         keepAliveFor(SuccessorChooser.NEWCOMER.minusMillis(10), A, B, C);
         assertThat(log.heirs()).isEmpty();
@@ -581,7 +581,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void whatItMissedAsAFollowerIsNoLoss() {
+    void renewalsMissedAsAFollowerDoNotCountAsLoss() {
         log.lead(false, B);
         loseEveryOtherRenewalOf(C);
         log.lead(true, A);
@@ -637,7 +637,7 @@ class LeaderControllerTest {
         tick();
     }
 
-    /** B has led, and asked in vain to close C's session. Now A leads. */
+    /** B was the leader, and failed to close C's session. Now A leads. */
     private void afterALeaderMissedC() {
         log.lead(false, B);
         pass(SuccessorChooser.HEARS_MORE, () -> {
@@ -647,7 +647,7 @@ class LeaderControllerTest {
         log.lead(true, A);
     }
 
-    /** B says again and again that it has promised C's session, which A does not hear. */
+    /** B keeps refusing because of its promise to C's session, whose renewals A does not receive. */
     private void refusesFor(Duration span) {
         pass(span, () -> {
             List.of(A, B).forEach(this::renew);
@@ -677,7 +677,7 @@ class LeaderControllerTest {
     }
 
     @Test
-    void aReconfigurationThatIsRefusedOrOfWhichNothingIsHeardBeginsAnew() {
+    void restartsARefusedOrUnansweredReconfiguration() {
         log.append(new Command.StartRemoval(B));
         joinDAsAMember();
         assertThat(log.takeOnlyProposal()).containsExactly(new Command.OpenReconfiguration(ofTheLeader(1)));
@@ -740,7 +740,7 @@ class LeaderControllerTest {
                 .anyMatch(new Command.Settled(new VoterSetVersion(4))::equals);
     }
 
-    /** C is silent until A asks whether it may be closed; A would. */
+    /** C stays silent until A sends a dry run of closing its session. A itself would agree. */
     private void untilAskedToClose() {
         tick();
         keepAliveFor(PROMISE.plusMillis(25), A, B);

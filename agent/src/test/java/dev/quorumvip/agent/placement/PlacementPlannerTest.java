@@ -159,7 +159,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void spreadsVipsThatComeTogether() {
+    void spreadsVipsThatAreCreatedTogether() {
         vip("v1", 11);
         vip("v2", 12);
         vip("v3", 13);
@@ -169,7 +169,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void countsWhatANodeHoldsAlready() {
+    void countsTheVipsThatANodeAlreadyHolds() {
         vip("web", 10);
         vip("db", 11);
         assign("web", B);
@@ -177,7 +177,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void returnsAVipToItsFormerHolderHoweverMuchThatHolds() {
+    void returnsAVipToItsFormerHolderRegardlessOfLoad() {
         vip("web", 10);
         vip("db", 11);
         assign("web", C);
@@ -188,7 +188,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void passesOverANodeThatIsStoppingThoughItMayStillCountAsEligible() {
+    void skipsAStoppingNodeEvenIfItIsStillEligible() {
         vip("web", 10);
         assign("web", C);
         release("web", C, TransitionReason.NODE_STOPPING);
@@ -198,7 +198,7 @@ class PlacementPlannerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NODE_STOPPING", "DRAINED"})
-    void prefersTheNodeThatStartedLastWhereAnUpgradeMayBeOnItsWay(TransitionReason reason) {
+    void prefersTheLastStartedNodeDuringAPossibleUpgrade(TransitionReason reason) {
         vip("web", 10);
         assign("web", A);
         release("web", A, reason);
@@ -216,7 +216,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void doesNotAskWhoStartedLastAfterADeath() {
+    void ignoresTheStartOrderAfterACrash() {
         vip("web", 10);
         assign("web", A);
         release("web", A, TransitionReason.INTERFACE_LOST);
@@ -260,7 +260,7 @@ class PlacementPlannerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY"})
-    void passesOverTheNodeThatCouldNotHoldIt(TransitionReason failure) {
+    void skipsTheNodeThatFailedToHoldTheVip(TransitionReason failure) {
         vip("web", 10);
         vip("v1", 11);
         assign("web", B);
@@ -300,7 +300,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void asksALeavingMemberToLetGoOnceAndGivesItNothing() {
+    void revokesALeavingMembersVipsOnceAndAssignsItNone() {
         vip("web", 10);
         vip("db", 11);
         assign("web", B);
@@ -314,7 +314,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void leavesARevokedVipWithItsHolderUntilThatReleased() {
+    void leavesARevokedVipWithItsHolderUntilItIsReleased() {
         vip("web", 10);
         assign("web", B);
         commit(new Command.SetVip("web", VipDefinition.of(VipAddress.parse("192.0.2.77/24"))));
@@ -369,10 +369,10 @@ class PlacementPlannerTest {
         assertThat(plan(ALL, A)).as("nothing is left to do").isEmpty();
     }
 
-    // Rules of where it goes.
+    // Placement rules.
 
     @Test
-    void goesOnlyToNodesWithTheLabelsItAsksFor() {
+    void goesOnlyToNodesThatMatchItsSelector() {
         labels(A, "zone", "a");
         labels(B, "zone", "b");
         define("web", placed(Map.of("zone", "b"), Map.of(), new Preemption.Never()));
@@ -408,7 +408,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void isTakenBackAtOnceWhereItAlwaysPreempts() {
+    void isPreemptedImmediatelyWithPreemptAlways() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Always()));
         assign("web", B);
         assertThat(plan(Set.of(A, B), A)).as("the preferred one cannot have it").isEmpty();
@@ -418,7 +418,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void leavesANodeWhosePriorityIsLoweredBelowAnothersAndComesBackLaterEachTime() {
+    void leavesANodeWithALoweredPriorityAndReturnsWithGrowingDelays() {
         define("web", placed(Map.of(), Map.of("c", 150, "b", 110), new Preemption.Always()));
         assign("web", C);
         lowered.put(C, 30);
@@ -440,7 +440,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void staysOnANodeWhosePriorityIsLoweredWhereItDoesNotPreempt() {
+    void staysOnANodeWithALoweredPriorityWithoutPreemption() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Never()));
         assign("web", C);
         lowered.put(C, 100);
@@ -451,7 +451,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void isTakenBackAfterTheDelayAndNotBefore() {
+    void isPreemptedOnlyAfterTheDelay() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.After(Duration.ofSeconds(30))));
         assign("web", B);
         eligibleFor = Duration.ofMillis(29_999);
@@ -461,7 +461,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void isNotTakenBackByANodeThatKeepsLosingIt() {
+    void isNotPreemptedByANodeThatKeepsLosingIt() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Always()));
         for (int i = 0; i < 2; i++) {
             assign("web", C);
@@ -478,7 +478,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void goesWhereItWasAskedToGo() {
+    void movesToTheRequestedNode() {
         vip("web", 10);
         assign("web", B);
         commit(new Command.MoveVip("web", C));
@@ -513,7 +513,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void aDrainedNodeKeepsWhatNobodyElseCanHave() {
+    void aDrainedNodeKeepsVipsThatNoOtherNodeCanHold() {
         vip("web", 10);
         assign("web", B);
         commit(new Command.DrainMember(B, true));
@@ -554,7 +554,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void isFirstGivenToThePreferredNodeThoughItsChecksEndLater() {
+    void isFirstAssignedToThePreferredNodeEvenIfItsChecksFinishLater() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Never()));
         unchecked.add(C);
         assertThat(plan(ALL, A)).as("the others can have it already").isEmpty();
@@ -563,7 +563,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void isFirstGivenToAnotherWhereThePreferredNodesChecksDoNotEnd() {
+    void isFirstAssignedElsewhereIfThePreferredNodesChecksNeverFinish() {
         define("web", placed(Map.of(), Map.of("c", 150), new Preemption.Never()));
         unchecked.add(C);
         eligibleFor = PlacementPlanner.FIRST_REPORTS;
@@ -592,7 +592,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void spreadsEvenlyWhenAskedAndNeverMoreThanSoManyTogether() {
+    void rebalancesOnRequestAndLimitsConcurrentMoves() {
         for (int i = 1; i <= 9; i++) {
             vip("v" + i, 10 + i);
             assign("v" + i, A);
@@ -621,10 +621,10 @@ class PlacementPlannerTest {
                         .isLessThanOrEqualTo(2));
     }
 
-    /** The leader plans after each entry, and not only when all that it has asked for is done. */
+    /** The leader plans after each entry, even while earlier moves are in progress. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
-    void rebalancingCountsWhatIsOnItsWay(int together) {
+    void rebalancingCountsMovesInProgress(int together) {
         for (int i = 0; i < 9; i++) {
             vip("v" + i, 10 + i);
             assign("v" + i, C);
@@ -648,7 +648,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void spreadsByPolicyWheneverItIsUnevenAndOnlyToNodesThatHaveSettledIn() {
+    void rebalancesByPolicyAndOnlyToStableNodes() {
         for (int i = 1; i <= 6; i++) {
             vip("v" + i, 10 + i);
             assign("v" + i, A);
@@ -675,7 +675,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void theNextOneMovesWhenTheLastHasArrived() {
+    void theNextVipMovesWhenThePreviousMoveIsComplete() {
         for (int i = 1; i <= 6; i++) {
             vip("v" + i, 10 + i);
             assign("v" + i, A);
@@ -693,7 +693,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void leavesANodeWhoseTimingIsNotTheOneItNeedsHoweverFewCanHaveIt() {
+    void alwaysLeavesANodeWithTheWrongTiming() {
         vip("web", 10);
         commit(new Command.SetVip(
                 "web", state.vip("web").orElseThrow().definition().checked(List.of(), NoneHealthyPolicy.STAY)));
@@ -707,7 +707,7 @@ class PlacementPlannerTest {
     }
 
     @Test
-    void aThousandVipsAreSpreadWithinOneAndThoseOfADeadNodeToo() {
+    void aThousandVipsAreSpreadEvenlyBeforeAndAfterAFailover() {
         for (int i = 0; i < 1_000; i++) {
             commit(new Command.SetVip(
                     "v" + i, VipDefinition.of(VipAddress.parse("10.0." + i / 250 + "." + (1 + i % 250) + "/32"))));

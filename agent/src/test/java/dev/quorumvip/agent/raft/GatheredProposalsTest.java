@@ -26,7 +26,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void proposesAtOnceWhatComesAlone() {
+    void proposesASingleChangeImmediately() {
         CompletableFuture<Outcome> web = proposals.propose(set("web", 1));
         assertThat(log.takeOnlyProposal()).containsExactly(set("web", 1));
         assertThat(web).isNotDone();
@@ -38,7 +38,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void putsWhatComesMeanwhileIntoTheNextEntryAndTellsEachItsOwnOutcome() {
+    void batchesWaitingChangesIntoTheNextEntryAndReportsEachOutcome() {
         Sample.found(log);
         proposals.propose(set("web", 1));
         CompletableFuture<Outcome> same = proposals.propose(set("db", 1));
@@ -54,7 +54,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void waitsAMomentAfterAnEntryOfManyForThoseWhoWantMore() {
+    void waitsBrieflyForMoreChangesAfterABatch() {
         Sample.found(log);
         List<Runnable> later = new ArrayList<>();
         GatheredProposals patient = new GatheredProposals(log, pause -> later::add);
@@ -79,7 +79,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void slowsABurstDownToAHundredChangesASecond() {
+    void throttlesABurstToAHundredChangesASecond() {
         Sample.found(log);
         List<Duration> pauses = new ArrayList<>();
         GatheredProposals paced = new GatheredProposals(log, pause -> {
@@ -98,7 +98,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void failsThoseOfAnEntryThatDoesNotCommitAndGoesOnWithTheNext() {
+    void failsTheChangesOfAnUncommittedEntryAndContinues() {
         CompletableFuture<Outcome> first = proposals.propose(set("web", 1));
         CompletableFuture<Outcome> second = proposals.propose(set("db", 2));
         log.fail();
@@ -111,7 +111,7 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void leavesOutWhatNobodyWaitsForAnyMore() {
+    void skipsAbandonedChanges() {
         proposals.propose(set("web", 1));
         proposals.propose(set("db", 2)).cancel(false);
         CompletableFuture<Outcome> third = proposals.propose(set("mail", 3));
@@ -124,10 +124,10 @@ class GatheredProposalsTest {
     }
 
     @Test
-    void fillsAnEntryOnlyAsFarAsTheLogTakesIt() {
+    void limitsAnEntryToTheLogsMaximumSize() {
         Sample.found(log);
         proposals.propose(set("web", 1));
-        // Each is stored in some 150 bytes, with a name of 60.
+        // Each takes about 150 bytes, with a name of 60 characters.
         for (int i = 0; i < 500; i++) {
             proposals.propose(set("v".repeat(50) + i, i % 250));
         }

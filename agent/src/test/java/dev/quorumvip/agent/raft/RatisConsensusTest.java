@@ -53,10 +53,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class RatisConsensusTest {
-    /** Where Ratis runs a test's code: when entries have arrived at a follower, and before it takes them. */
+    /** A Ratis injection point: after entries have arrived at a follower, and before it appends them. */
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
 
-    /** The same for a request to take over leadership. */
+    /** The injection point for a request to take over leadership. */
     private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
 
     private static final Outcome ACCEPTED = new Outcome.Accepted();
@@ -98,7 +98,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void founderCommitsABatchInOrderAndTellsItsListener() throws Exception {
+    void founderCommitsABatchInOrderAndNotifiesItsListener() throws Exception {
         TestPeer one = opened(founder(1, dir(1)));
 
         assertThat(one.leads()).isTrue();
@@ -112,7 +112,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void tellsOfEveryEntryByItselfWithTheStateBeforeIt() throws Exception {
+    void reportsEachEntrySeparatelyWithThePreviousState() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         grow(one, two);
@@ -134,7 +134,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void growsByWaitingPeersWhichThenHaveTheState() throws Exception {
+    void addsWaitingPeersAndReplicatesTheStateToThem() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -172,7 +172,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void whatTheLeadersListenerObjectsToIsNoEntry() throws Exception {
+    void aProposalThatTheLeadersListenerVetoesIsNotAppended() throws Exception {
         TestPeer one = newFounder();
         TestPeer outsider = opened(joiner(2, dir(2), one));
         one.objection = Optional.of("a test objects");
@@ -190,7 +190,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void anotherLeadsWhenTheLeaderIsGoneAndEverybodyFindsIt() throws Exception {
+    void allPeersFindTheNewLeaderAfterTheOldOneIsGone() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -289,7 +289,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void afterAStartFromASnapshotItTellsTheEntriesBeforeAsWell() throws Exception {
+    void reportsEarlierEntriesAfterStartingFromASnapshot() throws Exception {
         TestPeer one = newFounder();
         for (int i = 1; i <= 25; i++) {
             one.propose(vip("v" + i, i));
@@ -316,7 +316,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void founderThatIsStartedAsFounderAgainGoesOnWithItsLog() throws Exception {
+    void aRestartedFounderKeepsItsLog() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         grow(one, two);
@@ -389,7 +389,7 @@ class RatisConsensusTest {
                         .toList());
     }
 
-    /** Files come and go meanwhile: one that is gone counts for nothing. */
+    /** Ignores files that are deleted during the scan. */
     private static long bytesBelow(Path directory) {
         AtomicLong bytes = new AtomicLong();
         try {
@@ -415,7 +415,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void removedPeerIsToldAndComesBackUnderANewIncarnation() throws Exception {
+    void removedPeerIsNotifiedAndReturnsUnderANewIncarnation() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -441,7 +441,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void aPeerThatEndsWhenItIsRemovedIsToldSoAfterItsNextStart() throws Exception {
+    void aPeerThatStopsDuringItsRemovalIsNotifiedAfterItsRestart() throws Exception {
         TestPeer one = newFounder();
         // No other test has this node, so no other test's follower waits.
         TestPeer two = opened(joiner(22, dir(2), one));
@@ -474,7 +474,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void leaderThatIsRemovedIsToldSo() throws Exception {
+    void aRemovedLeaderIsNotified() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -497,7 +497,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void aVoterLeadsInThePlaceOfASilentLeaderOnly() throws Exception {
+    void aVoterTakesOverOnlyFromASilentLeader() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -537,7 +537,7 @@ class RatisConsensusTest {
                         e -> assertThat(e.reason()).isEqualTo(RaftChangeException.Reason.NOT_LEADER));
     }
 
-    /** Two can be reached by the relay alone. One and three are the majority. */
+    /** Peer two is reachable only through the relay. Peers one and three are the majority. */
     private TcpRelay relayTo(TestPeer two, TestPeer one, TestPeer three) throws Exception {
         TcpRelay relay = new TcpRelay(two.member.address());
         SortedMap<NodeId, RaftMember> members = through(relay, one, two);
@@ -547,7 +547,7 @@ class RatisConsensusTest {
         return relay;
     }
 
-    /** Its connection is left alone until then: with it the answer would be lost. */
+    /** Its connection stays open meanwhile, because closing it would lose the answer. */
     @TestConcurrently
     void aNewPeerMayTakeItsTimeToAnswer() throws Exception {
         TestPeer one = newFounder();
@@ -603,7 +603,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void aPeerThatCanBeReachedAgainHasItAllByNewConnections() throws Exception {
+    void aPeerThatIsReachableAgainCatchesUpOverNewConnections() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -635,7 +635,9 @@ class RatisConsensusTest {
         assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
     }
 
-    /** With one more entry in the former leader's log, the successor could not win, and would keep that one from winning. */
+    /**
+     * With one more entry in the former leader's log, the successor could not win, and would block the former leader.
+     */
     @TestConcurrently
     void aLeaderTakesNoEntryWhileItsSuccessorMayStillAskForVotes() throws Exception {
         TestPeer one = newFounder(TestPeer.givingUpTransfers());
@@ -669,7 +671,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void changesOfPeersAreRefusedWhereTheyWouldNotBeSafe() throws Exception {
+    void unsafePeerChangesAreRefused() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
@@ -692,7 +694,7 @@ class RatisConsensusTest {
     }
 
     @TestConcurrently
-    void proposalThatIsNoEntryIsNotSent() throws Exception {
+    void anInvalidProposalIsNotSent() throws Exception {
         TestPeer one = newFounder();
 
         assertThat(one.consensus.propose(List.of()))

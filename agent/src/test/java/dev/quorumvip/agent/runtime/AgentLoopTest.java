@@ -50,7 +50,7 @@ class AgentLoopTest {
     }
 
     @Test
-    void runsWhatIsDeliveredBeforeWorkThatWaitsForItsStart() throws Exception {
+    void runsDeliveredWorkBeforeWorkThatWasQueuedBeforeTheStart() throws Exception {
         Queue<String> done = new ConcurrentLinkedQueue<>();
         loop.offer(() -> done.add("datagram"));
         loop.deliver(() -> done.add("beginning"));
@@ -70,7 +70,7 @@ class AgentLoopTest {
     }
 
     @Test
-    void urgentWorkWaitsForOnePieceOfAnyKind() {
+    void urgentWorkWaitsForAtMostOneTask() {
         List<String> done = new ArrayList<>();
         Function<String, Runnable> piece = kind -> () -> {
             done.add(kind);
@@ -87,7 +87,7 @@ class AgentLoopTest {
     }
 
     @Test
-    void aTimerWaitsForOneOfManyOutcomes() {
+    void aTimerWaitsForOnlyOneOfManyOutcomes() {
         List<String> done = new ArrayList<>();
         loop.after(Duration.ofMillis(10), () -> done.add("timer"));
         for (int i = 0; i < 3; i++) {
@@ -280,7 +280,7 @@ class AgentLoopTest {
     }
 
     @Test
-    void whatCanWaitRunsWithTheNextWorkAfterItsTime() throws Exception {
+    void deferrableWorkRunsWithTheNextTaskAfterItIsDue() throws Exception {
         loop.start();
         List<String> done = new ArrayList<>();
         turn(() -> loop.whenAwakeAfter(Duration.ofMillis(100), () -> done.add("waited")));
@@ -379,7 +379,7 @@ class AgentLoopTest {
         held.await();
     }
 
-    /** Keeps the loop busy and fills its queue; one more has been dropped then. */
+    /** Keeps the loop busy, and fills its queue until one task is dropped. */
     private int fill(Runnable work) throws InterruptedException {
         hold();
         int taken = 0;

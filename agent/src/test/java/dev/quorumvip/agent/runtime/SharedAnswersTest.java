@@ -19,7 +19,7 @@ class SharedAnswersTest {
     private final CountDownLatch mayFinish = new CountDownLatch(1);
 
     @Test
-    void thoseWhoAskDuringAComputationShareTheNextOne() throws Exception {
+    void requestsDuringAComputationShareTheNextOne() throws Exception {
         List<Future<Integer>> asked = List.of(
                 waiting("status", this::slowly),
                 waiting("status", computed::incrementAndGet),
@@ -52,7 +52,7 @@ class SharedAnswersTest {
         return number;
     }
 
-    /** Asks on a new thread, and returns when that waits. */
+    /** Asks on a new thread, and returns once that thread is waiting. */
     private Future<Integer> waiting(String question, SharedAnswers.Source<Integer, Exception> source)
             throws InterruptedException {
         FutureTask<Integer> answer = new FutureTask<>(() -> answers.get(question, source));

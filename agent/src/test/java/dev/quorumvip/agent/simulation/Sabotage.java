@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
 /**
- * A safety rule that a simulated cluster breaks, at one of the places where it meets the world: its disk, its clock, its
- * kernel, its mail, its leader, and what its log accepts. A simulation that cannot tell is of no use.
+ * A safety rule that a simulated cluster breaks on purpose: in its disk, clock, kernel, network or leader, or in what
+ * its log accepts. The simulation must detect each one.
  */
 enum Sabotage {
     /** All rules are kept. */
@@ -13,8 +13,8 @@ enum Sabotage {
     DEADLINE_FROM_RECEIPT("an ack prolongs the lease as of the newest round, however long ago its own was sent"),
     LEASE_OUTLASTS_THE_PROMISE("a holder counts its lease for longer than the voters promised"),
     /**
-     * With clocks three tenths apart: with the real ρ it was not found. 30 ms, a thousandth of the longest lease, is
-     * about what a gate closes early (ADR 9) and the messages of a failover take together.
+     * Uses clock rates that differ by 30%, because the real ρ did not reveal the fault. Its 30 ms, a thousandth of the
+     * longest lease, is about the sum of a gate's early closing (ADR 9) and a failover's message delays.
      */
     PROMISE_WITHOUT_RHO("a voter promises for no longer than the lease lasts on its own clock"),
     CLOCKS_DRIFT_BEYOND_RHO("clocks differ in rate by more than the promises are stretched for"),
@@ -45,7 +45,7 @@ enum Sabotage {
     TWO_VOTERS_AT_ONCE("the log accepts a change of two voters"),
     CHANGE_BEFORE_SETTLED("the log accepts a change of voters before the former one has settled"),
     SETTLED_WHILE_PROMISED("a voter settles a version while acks that it gave under it are still good"),
-    /** Shows in a voter outside the Raft group. */
+    /** The symptom is a voter outside the Raft group. */
     FORMER_RECONFIGURATION_COUNTS("the log accepts a change of voters that an earlier leader planned"),
     STALE_COPY_COUNTS("the log accepts a change that was made from an outdated copy, as in 0.3.0"),
     REVOCATIONS_ARE_LOST("the log accepts a revocation, and no holder is asked to let go"),
@@ -57,7 +57,7 @@ enum Sabotage {
         this.words = words;
     }
 
-    /** Whether it shows in VIPs that are not where they have to be, and in nothing worse. */
+    /** Whether the only symptom is a VIP on the wrong node. */
     boolean misplaces() {
         return this == REVOCATIONS_ARE_LOST || this == MOVES_FOR_EVER;
     }

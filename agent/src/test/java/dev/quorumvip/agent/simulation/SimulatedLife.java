@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of an agent's process: the real {@link Assembly} on simulated ports. */
 sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode {
-    /** So short that the feature level rises in the midst of trouble. */
+    /** Short enough for the feature level to rise during faults. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 
     ;
@@ -96,7 +96,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         }
     }
 
-    /** The process is no more. */
+    /** Ends the process. */
     void end() {
         replica.close();
     }
@@ -155,7 +155,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 programs,
                 Optional.of(tcp),
                 world.metrics);
-        // All of a small cluster, so that the voters change as often as they can.
+        // All members of a small cluster may vote, so that the voters change as often as possible.
         VoterRules voters = new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop);
         Assembly made = new Assembly(
                 host,
@@ -268,11 +268,11 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         } else {
             loop.turn(work);
         }
-        // What it has just asked for and had answered at once.
+        // Runs the tasks that this turn has queued.
         loop.turnQueued();
     }
 
-    /** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
+    /** Work arrives while the loop waits for the kernel. The stand-in runs the part that it is allowed to. */
     void turnWhileWaiting(Runnable work, Duration waited) {
         if (work instanceof Arrival) {
             work.run();
@@ -318,7 +318,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         return new ClusterStatusReport(self, log, timing().leaseDuration());
     }
 
-    /** How many VIPs it holds on to without a lease. */
+    /** The number of VIPs that it keeps without a lease. */
     int kept() {
         return member().map(in -> in.holder().keeper().kept().size()).orElse(0);
     }

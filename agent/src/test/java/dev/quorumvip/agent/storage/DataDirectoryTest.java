@@ -233,7 +233,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesReadOnlyFileSystemOldOrNew() throws Exception {
+    void refusesAReadOnlyFileSystemForOldAndNewDirectories() throws Exception {
         Path mounted = temp.resolve("tiny");
         try (TinyFileSystem tiny = TinyFileSystem.mount(mounted)) {
             open(mounted.resolve("old")).close();

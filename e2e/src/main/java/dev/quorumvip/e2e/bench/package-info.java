@@ -1,4 +1,4 @@
-/** Benchmarks: {@code bin/bench}. Each has a package with a class of its own to start from. */
+/** The benchmarks of {@code bin/bench}. Each has its own package and main class. */
 @NullMarked
 package dev.quorumvip.e2e.bench;
 

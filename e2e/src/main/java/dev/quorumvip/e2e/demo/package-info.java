@@ -1,4 +1,4 @@
-/** The demo of the README: {@code bin/demo}. The door is {@link dev.quorumvip.e2e.demo.Demo}. */
+/** {@code bin/demo}, the README's demo. Start at {@link dev.quorumvip.e2e.demo.Demo}. */
 @NullMarked
 package dev.quorumvip.e2e.demo;
 

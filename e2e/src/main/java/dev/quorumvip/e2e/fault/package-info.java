@@ -1,4 +1,4 @@
-/** What can befall a node, and how it is mended: shared by the tests, the soak run and the demo. */
+/** Injects and repairs node faults. Shared by the tests, the soak test and the demo. */
 @NullMarked
 package dev.quorumvip.e2e.fault;
 

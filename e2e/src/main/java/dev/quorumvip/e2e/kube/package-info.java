@@ -1,6 +1,6 @@
 /**
- * What a Kubernetes cluster adds to a test network: its API server in the observer's namespace ({@link
- * dev.quorumvip.e2e.kube.TestApiServer}), the operator's process, and the objects that kubelets would make.
+ * Adds Kubernetes to a test network: an API server in the observer's namespace
+ * ({@link dev.quorumvip.e2e.kube.TestApiServer}), the operator's process, and the objects that kubelets would create.
  */
 @NullMarked
 package dev.quorumvip.e2e.kube;

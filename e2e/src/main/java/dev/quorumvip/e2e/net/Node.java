@@ -23,7 +23,7 @@ public record Node(int number, String name, NetworkNamespace namespace, String p
                 NodeMac.parse(String.format(Locale.ROOT, "02:4d:00:00:00:%02x", 10 + number)));
     }
 
-    /** The same in a subnet of its own, {@code 10.77.NUMBER.0/24}. */
+    /** This node, moved to its own subnet, {@code 10.77.NUMBER.0/24}. */
     Node inOwnSubnet() {
         return new Node(number, name, namespace, port, "10.77." + number + "." + (10 + number), mac);
     }

@@ -1,4 +1,4 @@
-/** A long run of random faults from a seed: {@code bin/soak}. The door is {@link dev.quorumvip.e2e.soak.Soak}. */
+/** {@code bin/soak}, a long run of seeded random faults. Start at {@link dev.quorumvip.e2e.soak.Soak}. */
 @NullMarked
 package dev.quorumvip.e2e.soak;
 

@@ -1,5 +1,6 @@
 /**
- * Two releases in one cluster: {@code bin/upgrade-test}. The door is {@link dev.quorumvip.e2e.upgrade.UpgradeTest}.
+ * {@code bin/upgrade-test}, which runs two releases in one cluster. Start at
+ * {@link dev.quorumvip.e2e.upgrade.UpgradeTest}.
  */
 @NullMarked
 package dev.quorumvip.e2e.upgrade;

@@ -1,4 +1,4 @@
-/** Applications that agents check: they answer well or badly, as they are told. */
+/** Fake applications for health checks. A test controls how they respond. */
 @NullMarked
 package dev.quorumvip.e2e.app;
 

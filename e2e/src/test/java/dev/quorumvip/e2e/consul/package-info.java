@@ -1,4 +1,4 @@
-/** A real Consul cluster, electors, and what stands in for vip-manager. */
+/** A real Consul cluster, electors, and a fake vip-manager. */
 @NullMarked
 package dev.quorumvip.e2e.consul;
 

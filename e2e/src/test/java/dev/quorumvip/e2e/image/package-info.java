@@ -1,4 +1,4 @@
-/** The container image: built as bin/image does, unpacked, and run with the rights of a container. */
+/** Tests of the container image, which is built by bin/image, unpacked, and run with a container's privileges. */
 @NullMarked
 package dev.quorumvip.e2e.image;
 

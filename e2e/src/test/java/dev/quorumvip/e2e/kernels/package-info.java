@@ -1,4 +1,4 @@
-/** The kernel fence under other kernels than this machine's, in emulated machines. */
+/** Tests of the kernel fence on other kernel versions, in emulated machines. */
 @NullMarked
 package dev.quorumvip.e2e.kernels;
 

@@ -1,4 +1,4 @@
-/** Which classes of integration tests run at the same time, and in which order. */
+/** Schedules the integration test classes: their order, and which run concurrently. */
 @NullMarked
 package dev.quorumvip.e2e.schedule;
 

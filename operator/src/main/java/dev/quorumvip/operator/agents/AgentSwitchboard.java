@@ -2,11 +2,11 @@ package dev.quorumvip.operator.agents;
 
 import java.util.Collection;
 
-/** Gets hold of agents. */
+/** Provides clients for agents. */
 public interface AgentSwitchboard {
-    /** The agent of that Pod. Nothing is sent before something is asked. */
+    /** The client for that Pod's agent. It sends nothing until it is called. */
     AgentApi to(AgentPod agent);
 
-    /** Lets go of agents that have no Pod any more. */
+    /** Discards the clients of agents that no longer have a Pod. */
     void forgetAllBut(Collection<AgentPod> agents);
 }

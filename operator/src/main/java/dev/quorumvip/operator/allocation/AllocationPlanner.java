@@ -14,14 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which Service has which address, for all of them at once, from the pools and from what VirtualIPs have.
+ * Allocates addresses to all Services at once, from the pools and the existing VirtualIPs.
  *
- * <p>A Service keeps what it has as long as that fits what it asks for, and as long as there is nothing that fits better: a
- * wish that cannot be met, or a pool that was deleted by mistake, takes no address off the network, be it of one family of
- * two. No address is given twice. Should two VirtualIPs have the same one all the same, since two operators were at work for a
- * moment, it belongs to the one that the agents gave it to, or else by {@link Claim#BY_RIGHT}, and the other is given another.
+ * <p>A Service keeps its addresses while they match its request, or while there is no better choice. So a request that
+ * cannot be met, or a pool that was deleted by mistake, removes no address of either family from the network. No
+ * address is allocated twice. Two VirtualIPs may still get the same address if two operators were briefly active. The
+ * address then belongs to the one that the agents accepted, or else {@link Claim#BY_RIGHT} decides. The other one gets
+ * a new address.
  *
- * <p>Where pools overlap, only the narrower range assigns an address. One that a Service already has stays.
+ * <p>Where pools overlap, only the narrower range assigns an address. A Service keeps an address that it already has.
  */
 public final class AllocationPlanner {
     private final List<Pool> pools;
@@ -29,15 +30,15 @@ public final class AllocationPlanner {
     /** The same pools, each with only the addresses that it may assign. */
     private final List<Pool> assigning;
 
-    /** The wishes of requests that can be met once these addresses are free, by VirtualIP. */
+    /** The requested addresses that can be allocated once they are free, by VirtualIP. */
     private final Map<String, List<Address>> validWishes = new HashMap<>();
 
     private final Map<String, Claim> claims = new HashMap<>();
 
-    /** Whose each address is, as people are told. */
+    /** The owner of each address, as shown to users. */
     private final Map<Address, String> taken = new HashMap<>();
 
-    /** Where to look on: nothing before it is free, since within a plan nothing becomes free. */
+    /** Where the search continues in each range. Lower addresses are taken, and no address is freed within a plan. */
     private final Map<AddressRange, Address> lookedUpTo = new HashMap<>();
 
     private AllocationPlanner(Collection<Pool> pools, Collection<Claim> claims, Map<Address, String> nodes) {
@@ -46,7 +47,7 @@ public final class AllocationPlanner {
         List<Claim> byRight = claims.stream().sorted(Claim.BY_RIGHT).toList();
         byRight.forEach(claim -> this.claims.put(claim.vip(), claim));
         byRight.forEach(claim -> claim.told().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
-        // The agents refuse to have one of these as a VIP.
+        // The agents refuse a node's address as a VIP.
         nodes.forEach(taken::putIfAbsent);
         byRight.forEach(claim -> claim.wanted().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
     }
@@ -56,17 +57,17 @@ public final class AllocationPlanner {
     }
 
     /**
-     * What was decided.
+     * The result of planning.
      *
      * @param allocations by the name of the VirtualIP
-     * @param uses by the name of the pool, with all that has just been given
+     * @param uses by the name of the pool, including the new allocations
      */
     public record Plan(Map<String, Allocation> allocations, Map<String, PoolUse> uses) {}
 
     /**
      * Answers every request.
      *
-     * @param nodes the nodes' own addresses, and whose each is, as people are told
+     * @param nodes the nodes' own addresses, each with its owner as shown to users
      */
     public static Plan plan(
             Collection<Pool> pools,
@@ -90,7 +91,7 @@ public final class AllocationPlanner {
         return new Plan(allocations, uses);
     }
 
-    /** Those that can have a certain address come first, or another one might be given it. */
+    /** Requests for a specific address come first, so that no other request takes that address. */
     private List<AllocationRequest> inTurn(Collection<AllocationRequest> requests) {
         return requests.stream()
                 .sorted(Comparator.comparing(
@@ -111,7 +112,7 @@ public final class AllocationPlanner {
                 address -> Optional.ofNullable(taken.get(address)).map(owner -> vips.getOrDefault(owner, owner)));
     }
 
-    /** It cannot be done as asked. */
+    /** The request cannot be met. */
     private static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -167,7 +168,7 @@ public final class AllocationPlanner {
                 .toList();
     }
 
-    /** What it has, one of each family, and nobody else with more right. */
+    /** The request's current addresses, one per family, except those to which another VirtualIP has a better claim. */
     private List<Address> had(AllocationRequest request) {
         List<Address> wanted = Optional.ofNullable(claims.get(request.vip()))
                 .map(Claim::wanted)
@@ -177,13 +178,13 @@ public final class AllocationPlanner {
                 .toList();
     }
 
-    /** Free for this one: nobody's, or its own. */
+    /** Whether an address is unallocated, or already belongs to this request. */
     private Predicate<Address> free(AllocationRequest request) {
         String own = owner(request.vip());
         return address -> taken.getOrDefault(address, own).equals(own);
     }
 
-    /** What was given once may stay, though the pool gives nothing away by itself any more. */
+    /** Whether the request may keep an address, even if its pool no longer assigns addresses automatically. */
     private Predicate<Address> fits(AllocationRequest request) {
         return address -> offering(pools, address, request).findAny().isPresent();
     }
@@ -197,7 +198,7 @@ public final class AllocationPlanner {
         return pools.stream().filter(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address));
     }
 
-    /** Whether the Service itself wants to be without it, since it asks for another pool than the address is of. */
+    /** Whether the Service gives up the address by requesting a different pool. */
     private boolean isLeft(Address address, AllocationRequest request) {
         return pools.stream().anyMatch(pool -> !isMeant(pool, request) && pool.contains(address));
     }
@@ -213,7 +214,7 @@ public final class AllocationPlanner {
                 .findFirst();
     }
 
-    /** The addresses that it wants and can have. */
+    /** The requested addresses. Throws if one of them is invalid or unavailable. */
     private Map<Family, Address> wishes(AllocationRequest request) throws RefusedException {
         Map<Family, Address> wishes = new EnumMap<>(Family.class);
         for (String text : request.wished()) {
@@ -246,7 +247,7 @@ public final class AllocationPlanner {
     private void refuseUnlessItMayHave(Address address, AllocationRequest request) throws RefusedException {
         boolean has = had(request).contains(address) || request.shown().contains(address);
         if (!(has ? fits(request) : mayGet(request)).test(address)) {
-            // A pool that it names is looked at before all else, so that the message is about that.
+            // Checks a named pool first, so that the error message is about that pool.
             refuseUnlessItMayUse(request);
             Optional<Pool> others = assigning.stream()
                     .filter(pool -> pool.contains(address)
@@ -282,13 +283,13 @@ public final class AllocationPlanner {
         }
     }
 
-    /** Pools from which it is given what it has no wish for, the most suitable first. */
+    /** The pools for addresses that the Service does not request explicitly, the most suitable first. */
     private List<Pool> candidates(AllocationRequest request) throws RefusedException {
         refuseUnlessItMayUse(request);
         return assigning.stream()
                 .filter(pool -> isMeant(pool, request) && pool.isFor(request))
                 .filter(pool -> pool.autoAssign() || request.pool().isPresent())
-                // So that both addresses of a Service are of one pool where that can be.
+                // Takes both addresses of a Service from one pool if possible.
                 .sorted(Comparator.comparing(pool -> !pool.covers(request.families())))
                 .toList();
     }

@@ -1,7 +1,6 @@
 /**
- * Which Service gets which address: decided from what there is, by {@link
- * dev.quorumvip.operator.allocation.AllocationPlanner}, and remembered nowhere. The VirtualIPs are the only record of who
- * has what.
+ * Allocates addresses to Services. {@link dev.quorumvip.operator.allocation.AllocationPlanner} keeps no state: the
+ * VirtualIPs are the only record of allocations.
  */
 @NullMarked
 package dev.quorumvip.operator.allocation;

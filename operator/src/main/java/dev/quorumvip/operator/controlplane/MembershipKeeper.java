@@ -28,13 +28,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings this machine's agent into the control plane's cluster, and removes the members of deleted Nodes.
  *
- * <pre>
- * After no founding is recorded, and all other agents are in no cluster either: record this agent's node ID as the founder.
- * After this agent's node ID is recorded: tell it to found the cluster. An agent that has lost its data has another ID.
- * After another agent has a quorum, and this machine has a Node: tell this agent to join.
- * After this agent is a member: record the founding again if that was deleted, without a founder.
- * After a member's Node has been gone for a while: remove the member.
- * </pre>
+ * <ul>
+ *   <li>If no founding is recorded and no other agent is in a cluster, it records this agent's node ID as the founder.
+ *   <li>If this agent's node ID is recorded, it tells the agent to found the cluster. An agent that has lost its data
+ *       has a different ID.
+ *   <li>If another agent has a quorum and this machine has a Node, it tells this agent to join.
+ *   <li>If this agent is a member and the record was deleted, it records the founding again, without a founder.
+ *   <li>If a member's Node has been gone for a while, it removes the member.
+ * </ul>
  */
 public final class MembershipKeeper {
     /** The agent in the same Pod. */
@@ -42,7 +43,9 @@ public final class MembershipKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipKeeper.class);
 
-    /** {@code kubeadm init} waits for the virtual IP. */
+    /**
+     * The polling interval before the agent is a member. It is short, because {@code kubeadm init} waits for the VIP.
+     */
     private static final Duration OUTSIDE = Duration.ofSeconds(1);
 
     private static final Duration AS_MEMBER = Duration.ofSeconds(5);
@@ -67,9 +70,9 @@ public final class MembershipKeeper {
     }
 
     /**
-     * Takes the next step, and returns when to take another.
+     * Takes the next step, and returns the delay until the following one.
      *
-     * @throws IOException if only a new container can help, which mounts the directories and the kubeconfig again
+     * @throws IOException if the container must restart in order to mount the directories and the kubeconfig again
      */
     public Duration step() throws IOException {
         try {
@@ -167,7 +170,7 @@ public final class MembershipKeeper {
         waiting.because("this machine's agent is joining the cluster of " + String.join(", ", contacts));
     }
 
-    /** Not if this machine has no Node either, because the Nodes have probably not registered yet. */
+    /** Does nothing if this machine has no Node either, because the Nodes have probably not registered yet. */
     private void removeMembersWithoutNode(NodeIdentity self) throws AgentCallException {
         long now = nanos.getAsLong();
         Map<Long, Long> before = withoutNode;

@@ -52,7 +52,7 @@ public record Preparation(
         return !origin.get().stamp().equals(stamp) && !origin.get().cluster().equals(awaitClusterUid(apiServer));
     }
 
-    /** A new key may also be a rotation. To set the data aside then could cost the cluster its majority. */
+    /** A new key may just be a key rotation. Setting the data aside then could cost the cluster its majority. */
     private String awaitClusterUid(String apiServer) throws InterruptedException {
         Waiting waiting = new Waiting(LOG);
         try (LocalApiServer kubernetes = connect.apply(apiServer)) {

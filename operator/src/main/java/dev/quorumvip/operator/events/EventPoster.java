@@ -241,7 +241,7 @@ public final class EventPoster extends Loop {
                 .anyMatch(cause -> cause instanceof TimeoutException || cause instanceof InterruptedIOException);
     }
 
-    /** Whether this first happened to it less than that time ago. */
+    /** Whether the notice first had this outcome less than {@code time} ago. */
     private boolean isNew(Outcome outcome, Due due, Duration time) {
         long now = nanos.getAsLong();
         return now - due.since().computeIfAbsent(outcome, first -> now) < time.toNanos();

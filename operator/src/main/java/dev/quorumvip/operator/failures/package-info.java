@@ -1,4 +1,4 @@
-/** Puts failures into words for the log. */
+/** Formats failures for the log. */
 @NullMarked
 package dev.quorumvip.operator.failures;
 

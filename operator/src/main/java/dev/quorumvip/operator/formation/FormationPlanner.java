@@ -14,41 +14,41 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides who founds the cluster and who joins it. A pure function of what is seen.
+ * Decides which agents found the cluster and which join it. This is a pure function of the observed state.
  *
- * <pre>
- * After an agent was seen in another cluster than the remembered one, which is there: it is reported, and left alone.
- * After agents of two clusters were seen otherwise: nothing, until a person has taken one of them away.
- * After a cluster was seen: remember it, and have unformed agents join it.
- * After the founders were written down: tell each of them, as often as it takes; the agents see to it that one cluster
- *     comes of it.
- * After a static Pod was seen, running or not: nothing is founded. Static Pods found their cluster and join it themselves.
- * After an agent runs that does not answer: nothing is founded. It may be in a cluster, and that may hold VIPs.
- * After as many unformed agents as there are to be founders were reached, or all there are for a while, or all that run for
- *     longer: decide on them.
- * After all of a remembered cluster's agents were lost: nothing. One of them may still be alive somewhere, and a second
- *     cluster would put a VIP on two nodes.
- * </pre>
+ * <ul>
+ *   <li>If the recorded cluster exists, an agent of another cluster is reported and ignored.
+ *   <li>Otherwise, if there are two clusters, nothing happens until a user removes one.
+ *   <li>If there is one cluster, it is recorded, and unformed agents join it.
+ *   <li>If founders are recorded, each is instructed as often as necessary. The agents ensure that only one cluster
+ *       results.
+ *   <li>If there is a static Pod, running or not, no cluster is founded. Static Pods found and join their own.
+ *   <li>If a running agent does not answer, no cluster is founded. The agent may be in a cluster that holds VIPs.
+ *   <li>Founders are chosen once enough unformed agents answer. Fewer suffice if all agents have answered for a while,
+ *       or all running agents for longer.
+ *   <li>If all agents of the recorded cluster are lost, nothing happens. One may still be alive, and a second cluster
+ *       would put a VIP on two nodes.
+ * </ul>
  *
- * @param foundersWanted how many agents found the cluster, if there are as many; odd
+ * @param foundersWanted the number of founders, if there are enough agents; odd
  */
 public record FormationPlanner(int foundersWanted) {
-    /** How long the set of agents must have stayed the same before fewer than the wanted founders will do. */
+    /** How long the set of agents must be stable before fewer founders are accepted. */
     static final Duration SETTLE = Duration.ofSeconds(5);
 
-    /** An agent that does not run after that (its image may have to be fetched) is not waited for: it can join later. */
+    /** How long to wait for an agent to start, for example while its image is pulled. It can still join later. */
     static final Duration NOT_STARTING = Duration.ofMinutes(1);
 
-    /** A member is told of a few others to ask; each knows the rest. */
+    /** A joining agent gets only a few contacts, because each of them knows the other members. */
     private static final int CONTACTS = 5;
 
     /**
-     * What to do next.
+     * The next steps.
      *
-     * @param agents every agent that has a Pod, reached or not
-     * @param zones the zone of each node that has one, by name of node
-     * @param known what was written down
-     * @param unchanged for how long the same agents have had Pods
+     * @param agents every agent that has a Pod, reachable or not
+     * @param zones the zone of each node that has one, by node name
+     * @param known the founding record
+     * @param unchanged how long the set of agent Pods has been stable
      */
     public List<FormationStep> next(
             List<AgentSight> agents, Map<String, String> zones, Optional<Founding> known, Duration unchanged) {
@@ -138,7 +138,7 @@ public record FormationPlanner(int foundersWanted) {
         boolean others = agents.stream()
                 .anyMatch(a -> a.agent().staticPod() || (a.state().isPresent() && !unformed.contains(a)));
         if (others) {
-            // They were told by their own configuration whom to form a cluster with.
+            // Their own configuration lists their peers.
             return List.of(new FormationStep.Wait("the agents are forming a cluster from their own configuration"));
         }
         Optional<AgentSight> unseen = agents.stream()
@@ -162,7 +162,7 @@ public record FormationPlanner(int foundersWanted) {
         return List.of(new FormationStep.Decide(new Founding(founders, Optional.empty())));
     }
 
-    /** One in each zone before a second one in any; of a zone's the first by name. An odd number. */
+    /** Chooses an odd number of founders, spread evenly over the zones, and by name within a zone. */
     private List<AgentSight> chosen(List<AgentSight> unformed, Map<String, String> zones) {
         int many = Math.min(foundersWanted, unformed.size());
         int odd = many % 2 == 0 ? many - 1 : many;

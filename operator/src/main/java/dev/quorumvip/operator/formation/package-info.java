@@ -1,6 +1,6 @@
 /**
- * How agents come to be one cluster: who founds it is decided once, written down, and told to them; later ones are told
- * whom to join. {@link dev.quorumvip.operator.formation.FormationPlanner} decides, and does nothing itself.
+ * Forms the agents' cluster. The founders are chosen once, recorded and instructed. Later agents are told to join.
+ * {@link dev.quorumvip.operator.formation.FormationPlanner} makes the decisions, without side effects.
  */
 @NullMarked
 package dev.quorumvip.operator.formation;

@@ -24,19 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this replica act while it has the Lease.
+ * Runs a term while this replica holds the Lease.
  *
- * <pre>
- * After the API server is ready: the Lease is asked for at once.
- * After the Lease was acquired: a term begins, unless one goes on.
- * After the API server fell silent: the term goes on. Nobody else can take the Lease from a dead server; where only this
- *     replica is cut off, it can write nothing there, and agents refuse definitions older than those they have.
- * After the Lease was not renewed for {@link #MANDATE}: the term is told so. Another replica may lead by now, and what this
- *     one knows of Kubernetes' objects may be old.
- * After another replica was seen to have the Lease: the term ends. It is contended for again at once.
- * </pre>
+ * <ul>
+ *   <li>As soon as the API server is ready, the replica tries to acquire the Lease.
+ *   <li>When it acquires the Lease, a term begins, unless one is running.
+ *   <li>If the API server stops answering, the term continues. No replica can take the Lease from a dead server. If
+ *       only this replica is cut off, it cannot write to the server, and agents refuse outdated definitions.
+ *   <li>If the Lease was not renewed for {@link #MANDATE}, the term loses its mandate. Another replica may lead by now,
+ *       and this replica's cache may be stale.
+ *   <li>If another replica holds the Lease, the term ends, and this replica immediately becomes a candidate again.
+ * </ul>
  *
- * <p>So status is written anew as soon as the server is back, and not only when a Lease was acquired again.
+ * <p>So the status is updated as soon as the server is back, without waiting to acquire the Lease again.
  */
 public final class Leadership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
@@ -46,10 +46,10 @@ public final class Leadership implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration ENDING = Duration.ofSeconds(5);
 
-    /** Nobody else takes the Lease before {@link #LEASE}: what is between is for a call under way, and for clocks that differ. */
+    /** Shorter than {@link #LEASE}. The margin covers calls in flight and clock drift. */
     static final Duration MANDATE = RENEW_DEADLINE;
 
-    /** How often a server that is away is looked for. */
+    /** The polling interval while the API server is unavailable. */
     private static final Duration LOOK = Duration.ofMillis(100);
 
     private final KubernetesClient client;
@@ -63,18 +63,18 @@ public final class Leadership implements AutoCloseable {
     private volatile boolean broken;
     private @Nullable Term term;
 
-    /** The same, for probes, which must not wait until one has ended. */
+    /** The running term, for probes, which must not block while a term ends. */
     private volatile @Nullable Term begun;
 
-    /** Made while there is time: its classes take a good part of a second to be loaded. */
+    /** The next term. It is created in advance, because loading its classes takes most of a second. */
     private @Nullable Term prepared;
 
     /**
-     * A replica that does not contend yet.
+     * Creates a candidate without starting it.
      *
      * @param lease the Lease's name
-     * @param identity this replica's name, another for each
-     * @param terms makes what acts, anew for each term, which can ask whether the Lease was renewed lately
+     * @param identity this replica's unique name
+     * @param terms creates each term, given a check for whether the Lease was renewed recently
      * @param nanos a monotonic clock
      */
     public Leadership(
@@ -90,22 +90,22 @@ public final class Leadership implements AutoCloseable {
         this.terms = terms;
     }
 
-    /** Begins to contend. */
+    /** Joins the leader election. */
     public void start() {
         thread.start();
     }
 
-    /** Whether this replica acts now. */
+    /** Whether a term is running. */
     public synchronized boolean leads() {
         return term != null;
     }
 
-    /** Whether the Lease was renewed so lately that no other replica has it. */
+    /** Whether the Lease was renewed so recently that no other replica can hold it. */
     boolean hasMandate() {
         return lease.renewedWithin(MANDATE);
     }
 
-    /** What is wrong for good; empty if it still contends, and acts as it should if it leads. */
+    /** A permanent failure; empty if the replica takes part in the election and its term, if any, is live. */
     public Optional<String> trouble() {
         Term acting = begun;
         if (!thread.isAlive()) {
@@ -122,7 +122,7 @@ public final class Leadership implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        // Ended first, so that two do not act at once when the Lease is given back.
+        // Ends the term before releasing the Lease, so that two replicas are never active at once.
         end("this replica is stopping");
         discard();
         CompletableFuture<?> running = election;
@@ -164,8 +164,8 @@ public final class Leadership implements AutoCloseable {
     }
 
     /**
-     * The elector would ask a server that is away again only after 2 to 4.4 s, and status is to be right within one. False
-     * when this replica stops.
+     * Polls until the API server is ready. The elector would retry only after 2 to 4.4 s, but the status must be
+     * correct within one second. Returns false if this replica is stopping.
      */
     private boolean awaitServer() {
         try {
@@ -178,7 +178,7 @@ public final class Leadership implements AutoCloseable {
         return !closed;
     }
 
-    /** By {@code /readyz}, which every service account may read; one that may not is told so by a server that is there. */
+    /** Queries {@code /readyz}. A 401 or 403 response also shows that the server is up. */
     private boolean serverIsReady() {
         try {
             client.raw("/readyz");
@@ -204,8 +204,8 @@ public final class Leadership implements AutoCloseable {
     }
 
     /**
-     * What is thrown ends the elector, which gives the Lease back, so that another replica can lead. But its future may never
-     * complete then, so this one is to be started anew.
+     * An exception stops the elector, which releases the Lease for another replica. The elector's future may then never
+     * complete, so this replica must be restarted.
      */
     private void orBroken(Runnable change) {
         try {
@@ -244,7 +244,7 @@ public final class Leadership implements AutoCloseable {
             try {
                 next.start();
             } catch (RuntimeException | Error e) {
-                // A part of it may act already.
+                // Some of its components may already be running.
                 end("this replica failed to start reconciling");
                 throw e;
             }

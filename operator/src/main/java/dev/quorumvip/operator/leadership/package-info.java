@@ -1,6 +1,6 @@
 /**
- * One of several replicas acts at a time. {@link dev.quorumvip.operator.leadership.Leadership} holds the Lease; what acts is a
- * {@link dev.quorumvip.operator.leadership.Term}.
+ * Leader election among the operator's replicas. {@link dev.quorumvip.operator.leadership.Leadership} holds the Lease,
+ * and runs a {@link dev.quorumvip.operator.leadership.Term} while this replica leads.
  */
 @NullMarked
 package dev.quorumvip.operator.leadership;

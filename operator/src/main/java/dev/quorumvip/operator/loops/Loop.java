@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that does the same again and again until it is closed. What it did not expect ends it, and is logged: to go on
- * might be to act on half of what it should know. {@link #live} says so, by which the process is started anew.
+ * A thread that repeats a task until it is closed. An unexpected exception is logged and ends the thread, because
+ * continuing could mean acting on incomplete state. {@link #live} then returns false, and the process is restarted.
  */
 public abstract class Loop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
 
-    /** All that is waited for has a limit of some seconds, but it may be many things, one after the other. */
+    /** Generous, because a turn may make many calls in sequence, each with a timeout of a few seconds. */
     static final Duration STUCK = Duration.ofMinutes(10);
 
     private static final Duration ENDING = Duration.ofSeconds(5);
@@ -25,7 +25,7 @@ public abstract class Loop implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * A loop that does not run yet.
+     * Creates a loop without starting it.
      *
      * @param nanos a monotonic clock
      */
@@ -38,32 +38,31 @@ public abstract class Loop implements AutoCloseable {
     /** Does the work once, and waits until the next turn is due. */
     protected abstract void turn() throws InterruptedException;
 
-    /** Begins. */
+    /** Starts the thread. */
     public void start() {
         progressed();
         thread.start();
     }
 
     /**
-     * Takes note that a part of the turn is done. For turns that take the longer the more there is to do: what is long for a
-     * part may be short for all of them. May be called by any thread.
+     * Records progress within a turn, so that a turn with much work does not count as stuck. Any thread may call this.
      */
     protected final void progressed() {
         progressedAt = nanos.getAsLong();
     }
 
-    /** Whether it runs, and has not been at the same turn, or the same part of it, for very long. */
+    /** Whether the thread is running and has made progress recently. */
     public final boolean live() {
         return thread.isAlive() && nanos.getAsLong() - progressedAt < STUCK.toNanos();
     }
 
-    /** Ends it, whether it has begun or not. */
+    /** Stops the thread. This is also safe if it was never started. */
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
         try {
-            // Not by a Duration: that refuses to wait for a thread that never began.
+            // join(Duration) would throw if the thread was never started.
             thread.join(ENDING.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

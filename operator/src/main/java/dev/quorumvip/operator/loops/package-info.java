@@ -1,4 +1,4 @@
-/** Threads that a term rests on, and whether they still run. */
+/** The operator's background threads, and their liveness. */
 @NullMarked
 package dev.quorumvip.operator.loops;
 

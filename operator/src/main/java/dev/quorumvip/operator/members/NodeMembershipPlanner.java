@@ -16,49 +16,49 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Decides what members lack to be in step with the nodes.
+ * Plans the steps that synchronize members with their nodes.
  *
- * <p>Members that were never seen on a node of this Kubernetes cluster (a machine of its own may be one) are left alone: a
- * member that has been given its node's labels has {@link #NODE_LABEL}. Who votes is for the agents to decide, one change
- * at a time; here at most one member is removed at a time.
+ * <p>A member that has been given its node's labels has {@link #NODE_LABEL}. Members that never had a node in this
+ * Kubernetes cluster, such as standalone machines, are ignored. The agents decide who votes. This planner removes at
+ * most one member at a time.
  *
- * <pre>
- * After a node was seen to have a member: the member has the node's labels, and the mark.
- * After a node was seen to be leaving (cordoned with a drain annotation, being deleted, shutting down): its member is
- *     drained. After it was not: drained no more, unless somebody else had drained it.
- * After a node was deleted while its member lives: the member is drained at once, which hands over its VIPs, and its vote
- *     at the latest when its agent stops.
- * After a node was gone for {@link #NODE_GONE}, or had no agent for {@link #AGENT_GONE}, and the member does not live:
- *     the member is removed.
- * </pre>
+ * <ul>
+ *   <li>A node's member gets the node's labels and {@link #NODE_LABEL}.
+ *   <li>If a node is leaving (cordoned with a drain annotation, being deleted or shutting down), its member is drained.
+ *       Afterwards the member is undrained, unless a user had drained it.
+ *   <li>If the node of a live member is deleted, the member is drained immediately. It hands over its VIPs, and gives
+ *       up its vote no later than when its agent stops.
+ *   <li>A dead member is removed if its node has been gone for {@link #NODE_GONE}, or has had no agent for
+ *       {@link #AGENT_GONE}.
+ * </ul>
  */
 public final class NodeMembershipPlanner {
-    /** Says of a member which node it was seen on. */
+    /** Marks a member that has had a Kubernetes node. */
     public static final String NODE_LABEL = "quorumvip.io/node";
 
-    /** Says of a member that it was drained because its node was leaving, and not by a person. */
+    /** Marks a member that was drained because its node was leaving, and not by a user. */
     public static final String DRAIN_LABEL = MemberLabels.DRAINED_WITH_NODE;
 
-    /** How long a node object must be gone: a node that registers anew is away for a moment. */
+    /** How long a Node must be missing. A node that registers again is briefly absent. */
     public static final Duration NODE_GONE = Duration.ofSeconds(10);
 
-    /** How long a node must be without an agent's Pod: an update replaces it within a minute or two. */
+    /** How long a node must lack an agent Pod. An update replaces the Pod within a minute or two. */
     static final Duration AGENT_GONE = Duration.ofMinutes(5);
 
-    /** Agents take 128, and two are ours. */
+    /** Agents accept 128 labels, of which the operator uses two. */
     static final int LABELS_MAX = 126;
 
     private final Map<String, Long> withoutNode = new HashMap<>();
     private final Map<String, Long> withoutAgent = new HashMap<>();
 
     /**
-     * What to do now.
+     * The next steps.
      *
-     * @param members the cluster's members, as a majority confirms
+     * @param members the cluster's members, as confirmed by a majority
      * @param nodes every Kubernetes node
      * @param agents every agent that has a Pod
-     * @param asked names of labels that something depends on: a node may have more than a member can
-     * @param now by a monotonic clock, in ns
+     * @param asked the names of labels in use, which take priority if a node has too many labels
+     * @param now the time by a monotonic clock, in ns
      */
     public List<MemberStep> next(
             Collection<MemberStatus> members,
@@ -143,12 +143,12 @@ public final class NodeMembershipPlanner {
         if (drain && !member.drained()) {
             steps.add(new MemberStep.Drain(member.name(), node.leaving().get()));
         } else if (!drain && member.drained() && ours) {
-            // Before the mark is taken away: without it nobody would know that the drain was ours.
+            // Undrains before removing the label, which is the only record that the operator drained the member.
             steps.addFirst(new MemberStep.Undrain(member.name()));
         }
     }
 
-    /** A drain and not a removal, because it can be undone: a kubelet that restarts registers its node again. */
+    /** Drains instead of removing, because a drain can be undone: a restarted kubelet registers its node again. */
     private static void drainDeleted(MemberStatus member, List<MemberStep> steps) {
         if (!member.labels().containsKey(DRAIN_LABEL)) {
             Map<String, String> labels = new TreeMap<>(member.labels());

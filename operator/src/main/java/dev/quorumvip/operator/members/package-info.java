@@ -1,6 +1,6 @@
 /**
- * The cluster's members and Kubernetes' nodes in step: labels, drains, and members whose node is gone. {@link
- * dev.quorumvip.operator.members.NodeMembershipPlanner} decides, and does nothing itself.
+ * Synchronizes the cluster's members with Kubernetes nodes: labels, drains and deleted nodes.
+ * {@link dev.quorumvip.operator.members.NodeMembershipPlanner} makes the decisions, without side effects.
  */
 @NullMarked
 package dev.quorumvip.operator.members;

@@ -31,20 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps {@link #view} true to what the agents say. It asks each agent where it stands, takes the Raft leader, or else one
- * whom a majority answers, as its source, follows that one's events, and reads again what they concern. Kubernetes' API
- * plays no part.
+ * Keeps {@link #view} up to date with the agents' state, without using the Kubernetes API. It polls every agent, and
+ * chooses the Raft leader, or else an agent with a quorum, as its source. It follows the source's events, and reads the
+ * affected state again.
  *
- * <p>One thread of its own holds all that it knows; what takes time is done on virtual threads, which signal to it. After
- * {@link #start} it runs until {@link #close}.
+ * <p>One thread owns all state. Slow calls run on virtual threads, which send it signals. It runs from {@link #start}
+ * until {@link #close}.
  */
 public final class QuorumWatch extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
 
-    /** What was read is good for so long when nothing comes after it: a source changes within that. */
+    /** How long the last read stays valid. That is long enough to switch to another source. */
     static final Duration GOOD_FOR = Duration.ofSeconds(3);
 
-    /** And for so long where the source answers for a majority all the while, and is only slow to tell all it knows. */
+    /** How long the last read stays valid if the source still has a quorum, but is slow to return its full status. */
     private static final Duration GOOD_FROM_A_SLOW_SOURCE = Duration.ofSeconds(10);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -75,11 +75,11 @@ public final class QuorumWatch extends Loop {
     private long readIn;
 
     /**
-     * A watch that has asked nobody yet.
+     * Creates a watch without starting it.
      *
-     * @param remembered the cluster that counts where agents are in several; empty if nobody knows
+     * @param remembered the recorded cluster, which is used if the agents are in several; empty if unknown
      * @param nanos a monotonic clock
-     * @param wall the time of day, for people
+     * @param wall the wall clock, for timestamps that users see
      */
     public QuorumWatch(
             AgentPods pods,
@@ -96,7 +96,7 @@ public final class QuorumWatch extends Loop {
         this.wall = wall;
     }
 
-    /** Begins to ask. */
+    /** Starts polling the agents. */
     @Override
     public void start() {
         pods.onChange(() -> signals.add(new Signal.AgentsChanged()));
@@ -105,12 +105,12 @@ public final class QuorumWatch extends Loop {
         super.start();
     }
 
-    /** What is known now; {@link QuorumView#NOTHING} until the agents had time to answer. Never waits. */
+    /** The current view; {@link QuorumView#NOTHING} until the agents have had time to answer. Never blocks. */
     public QuorumView view() {
         return view;
     }
 
-    /** The agent that is asked for changes too; empty while none speaks for the cluster. */
+    /** The source agent, which also receives change requests; empty while there is none. */
     public Optional<AgentPod> source() {
         return Optional.ofNullable(sourceAgent);
     }
@@ -230,7 +230,7 @@ public final class QuorumWatch extends Loop {
         }
     }
 
-    /** The one that counts; empty while none is seen, or which of several it is nobody can say. */
+    /** The cluster to watch. Without a record, it is empty unless exactly one cluster is seen. */
     private Optional<String> cluster() {
         List<String> seen = sightings.clusters();
         return remembered.get().or(() -> seen.size() == 1 ? Optional.of(seen.getFirst()) : Optional.empty());
@@ -256,7 +256,7 @@ public final class QuorumWatch extends Loop {
         return source != null && source.number() == session;
     }
 
-    /** An agent that lost its majority between two questions says nothing that counts. */
+    /** Ignores the status of an agent that has lost its quorum since it was chosen. */
     private void took(NodeStatus status, long now) {
         if (status.quorum().state() != QuorumState.CONFIRMED) {
             return;
@@ -359,7 +359,7 @@ public final class QuorumWatch extends Loop {
             return pods.known() ? Reach.NO_AGENTS : Reach.UNREACHABLE;
         }
         if (all.stream().anyMatch(AgentSight::confirmed)) {
-            // Soon: what it knows is being read.
+            // This is temporary: the agent's status is being read.
             return Reach.UNREACHABLE;
         }
         if (all.stream().anyMatch(sight -> sight.clusterId().isPresent())) {

@@ -33,13 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the Secrets are there. Agents with different ones do not understand each other, so each is made once: it is
- * created and never changed, and one that was deleted is made again as it was.
+ * Creates missing Secrets. Agents with different Secrets cannot communicate, so each Secret is created once and never
+ * changed. A deleted Secret is restored with the same content.
  *
- * <p>The operator's Secret has the agents' certificate too. So both come from one authority, however many replicas are at it,
- * and wherever one of them is stopped.
+ * <p>The operator's Secret also contains the agents' certificate. So both certificates come from one CA, even if
+ * several replicas run concurrently or one is interrupted.
  *
- * <p>If a control plane has static Pods, the Secrets get what these have published, so that all agents trust each other.
+ * <p>If a control plane has static Pods, the Secrets get the credentials that those Pods have published, so that all
+ * agents trust each other.
  */
 public final class SecretKeeper extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(SecretKeeper.class);
@@ -64,9 +65,9 @@ public final class SecretKeeper extends Loop {
     private String trouble = "";
 
     /**
-     * A keeper that has done nothing yet.
+     * Creates a keeper without starting it.
      *
-     * @param validity of certificates
+     * @param validity the lifetime of certificates
      * @param nanos a monotonic clock
      */
     public SecretKeeper(
@@ -105,7 +106,7 @@ public final class SecretKeeper extends Loop {
         Thread.sleep(PAUSE);
     }
 
-    /** Makes what is missing. */
+    /** Creates the missing Secrets. */
     synchronized void keep() throws IOException {
         names.cluster().ifPresent(name -> present(name, "Opaque", this::clusterSecret));
         if (names.tls().isPresent()) {
@@ -118,8 +119,8 @@ public final class SecretKeeper extends Loop {
     }
 
     /**
-     * The operator's identity in files of its own, which follow the Secret: to a Pod that is older than its Secret the kubelet
-     * brings it only after a minute or so.
+     * Writes the operator's identity to private files, and keeps them in sync with the Secret. The kubelet takes about
+     * a minute to mount a Secret that is newer than the Pod.
      */
     public synchronized TlsFiles files() throws IOException {
         Path own = directory == null ? Files.createTempDirectory("tls") : directory;
@@ -128,7 +129,7 @@ public final class SecretKeeper extends Loop {
         return new TlsFiles(own.resolve(CERTIFICATE), own.resolve(KEY), own.resolve(AUTHORITIES));
     }
 
-    /** What the Secret says; it is made if it is missing. */
+    /** Returns the Secret's data. Creates the Secret if it is missing. */
     private Map<String, String> present(String name, String type, Supplier<Map<String, String>> made) {
         Secret there = client.secrets().inNamespace(namespace).withName(name).get();
         if (there == null) {
@@ -143,7 +144,7 @@ public final class SecretKeeper extends Loop {
         return each(secret.getData(), text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
-    /** Some of what the static Pods of a control plane have published; empty if there are none. */
+    /** These keys of the Secret that a control plane's static Pods have published; empty if there is no such Secret. */
     private Optional<Map<String, String>> ofControlPlane(String... keys) {
         return Optional.ofNullable(client.secrets()
                         .inNamespace(ControlPlaneTrust.NAMESPACE)
@@ -161,9 +162,9 @@ public final class SecretKeeper extends Loop {
                 .withNewMetadata()
                 .withName(name)
                 .withNamespace(namespace)
-                // No label of the release's: Argo CD would take it for its own, and remove it as one that no chart has.
+                // No release label: Argo CD would adopt the Secret, and prune it because the chart does not contain it.
                 .addToLabels("app.kubernetes.io/name", "quorum-vip")
-                // Where an earlier chart had one of this name, Helm would delete it with the next upgrade.
+                // If an earlier chart contained a Secret of this name, Helm would delete it in the next upgrade.
                 .addToAnnotations("helm.sh/resource-policy", "keep")
                 .endMetadata()
                 .withType(type)
@@ -230,7 +231,7 @@ public final class SecretKeeper extends Loop {
         return Map.of(CERTIFICATE, certificate, KEY, key, AUTHORITIES, operator.getOrDefault(AUTHORITIES, ""));
     }
 
-    /** Each file at once, or whoever reads it would find half of it. */
+    /** Replaces each file atomically, so that readers never see a partial file. */
     private static void write(Path directory, Map<String, String> data) throws IOException {
         for (String file : new String[] {CERTIFICATE, KEY, AUTHORITIES}) {
             Path next = directory.resolve(file + ".new");
@@ -239,7 +240,7 @@ public final class SecretKeeper extends Loop {
         }
     }
 
-    /** Trying again does not help. */
+    /** A permanent failure: retrying does not help. */
     private static final class CertificateLostException extends KubernetesClientException {
         private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
- * The Secrets that the agents and this operator need, made where there are none. {@link
- * dev.quorumvip.operator.secrets.SecretKeeper} is the door.
+ * Creates missing Secrets for the agents and the operator. Start at
+ * {@link dev.quorumvip.operator.secrets.SecretKeeper}.
  */
 @NullMarked
 package dev.quorumvip.operator.secrets;

@@ -24,21 +24,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Gives Services their addresses: after a change it reads all that there is, asks {@link ServicePlanner} what to do, and has
- * {@link PlanRunner} do it. All Services are looked at together, so that 500 new ones are one look and not 500, and no two can
- * be given the same address.
+ * Assigns addresses to Services. After a change, it reads the current state, gets a plan from {@link ServicePlanner},
+ * and executes it with {@link PlanRunner}. All Services are reconciled together, so 500 new Services need one pass, and
+ * no two get the same address.
  *
- * <p>A look begins only when what the last one wrote has come back from the API server: the VirtualIPs are the only record of
- * who has which address, and one that is missing would be given away again.
+ * <p>A pass begins only when the informers have seen the previous pass's writes. The VirtualIPs are the only record of
+ * allocations, so the address of a missing one would be allocated again.
  */
 public final class ServiceController extends Loop {
     /**
-     * Changes that come together are looked at together, and a pool that was applied with its first Service is known when that
-     * is looked at.
+     * The delay for batching changes. It also ensures that a pool is known when a Service that was applied with it is
+     * reconciled.
      */
     private static final Duration GATHERING = Duration.ofMillis(100);
 
-    /** Until it may be possible to look. */
+    /** The delay before a retry. */
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private static final Duration COMES_BACK_WITHIN = Duration.ofSeconds(2);
@@ -62,11 +62,11 @@ public final class ServiceController extends Loop {
     private Duration wait = PlanRunner.WITHOUT_CHANGE;
 
     /**
-     * A keeper that does nothing yet.
+     * Creates a controller without starting it.
      *
-     * @param poster tells people
-     * @param surroundings what else has addresses
-     * @param inside networks to which Pods never leave with a Service's address, the most important first
+     * @param poster posts Events
+     * @param surroundings the addresses that nodes and other VIPs use
+     * @param inside the networks that are exempt from egress NAT, the most important first
      * @param mandate whether no other replica can be leading
      * @param nanos a monotonic clock
      */
@@ -100,7 +100,7 @@ public final class ServiceController extends Loop {
         super.close();
         runner.close();
         informers.close();
-        // The next one to tell may be another replica.
+        // Clears the gauge, because another replica may report it next.
         free.register(List.of(), true);
     }
 
@@ -123,9 +123,9 @@ public final class ServiceController extends Loop {
     }
 
     /**
-     * Waits a moment until the informer knows of every VirtualIP that was written; false while it does not, as without an API
-     * server. A Service or a pool that is not known as it is now does no harm: what is written to it once too often changes
-     * nothing, or is refused.
+     * Waits briefly until the informer has seen every written VirtualIP. Returns false on a timeout, for example
+     * without an API server. A stale Service or pool is harmless, because a repeated write changes nothing or is
+     * refused.
      */
     private boolean hasAllComeBack() throws InterruptedException {
         long begun = nanos.getAsLong();
@@ -152,7 +152,7 @@ public final class ServiceController extends Loop {
         }
     }
 
-    /** Looks at everything, and has done what is to be done; says when to look again if nothing changes. */
+    /** Reconciles all Services. Returns the delay until the next pass if nothing changes. */
     private Duration look() throws InterruptedException {
         ServiceSnapshot sight = informers.sight();
         Surroundings around = strangers.judged(surroundings.get(), nanos.getAsLong());
@@ -169,9 +169,9 @@ public final class ServiceController extends Loop {
         free.register(rows(plan.uses()), true);
         Duration again = runner.run(backups.amend(plan, sight, wall.instant()), sight);
         boolean hintsDue = hints.post(informers.unserved(), wall.instant());
-        // Whether a conflict stays is known only when it is looked at again.
+        // Only a later pass can tell whether a conflict persists.
         boolean passing = around.conflicts().values().stream().anyMatch(conflict -> !conflict.stays());
-        // An exchange goes on when the agents have forgotten a VIP, which no informer reports.
+        // An exchange continues when the agents have deleted a VIP, which no informer reports.
         boolean exchanging = plan.steps().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(step ->

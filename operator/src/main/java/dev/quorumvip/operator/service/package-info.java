@@ -1,7 +1,7 @@
 /**
- * Services of type LoadBalancer whose class is ours: each has a VirtualIP with addresses of a VirtualIPPool, and shows them
- * in its status. {@link dev.quorumvip.operator.service.ServiceController} is the door; {@link
- * dev.quorumvip.operator.service.ServicePlanner} says what is to be done, from what there is.
+ * Implements Services of type LoadBalancer with our class. Each gets a VirtualIP with addresses from a VirtualIPPool,
+ * and shows them in its status. Start at {@link dev.quorumvip.operator.service.ServiceController}.
+ * {@link dev.quorumvip.operator.service.ServicePlanner} computes the changes from the current state.
  */
 @NullMarked
 package dev.quorumvip.operator.service;

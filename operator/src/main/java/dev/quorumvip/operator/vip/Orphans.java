@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds VIPs whose VirtualIP no longer exists. That happens if somebody removed its finalizer by hand, or if a
- * definition reached the agents after the deletion.
+ * Finds VIPs whose VirtualIP no longer exists. That happens if a user removed its finalizer, or if a definition reached
+ * the agents after the deletion.
  *
- * <p>The operator's cache may be outdated, above all if it was cut off from the API server. So a VIP counts as an
- * orphan only after {@link #PATIENCE}, and when the API server itself has confirmed it.
+ * <p>The operator's cache may be stale, especially after it was cut off from the API server. So a VIP counts as an
+ * orphan only after {@link #PATIENCE}, and when the API server has confirmed it.
  */
 public final class Orphans {
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -73,7 +73,7 @@ public final class Orphans {
                 .filter(orphan -> now - since.getOrDefault(orphan, now) >= PATIENCE.toNanos())
                 .toList();
         List<Orphan> found = old.stream().filter(confirmed).toList();
-        // The others start anew, so that the API server is not asked about them each time.
+        // Restarts the timers of the others, so that the API server is not queried for them in every pass.
         old.stream().filter(orphan -> !found.contains(orphan)).forEach(since::remove);
         return found;
     }

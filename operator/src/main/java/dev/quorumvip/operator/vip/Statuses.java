@@ -93,7 +93,7 @@ final class Statuses {
                 Word.unknown("OperatorStopped", "no operator is running, so the state of the agents is not known");
         Map<String, Word> words = new HashMap<>();
         Conditions.TYPES.forEach(type -> words.put(type, unknown));
-        // Decides between VirtualIPs with the same address, and does not depend on the present.
+        // Keeps Accepted: it decides between VirtualIPs with the same address, and does not become stale.
         Conditions.current(vip, ConditionType.ACCEPTED)
                 .ifPresent(was -> words.put(
                         ConditionType.ACCEPTED, new Word(was.getStatus(), was.getReason(), was.getMessage())));
@@ -116,7 +116,7 @@ final class Statuses {
                 null);
     }
 
-    /** The first assignment is no failover, nor is a new one to the same node. */
+    /** Neither the first assignment nor a reassignment to the same node is a failover. */
     private static Optional<Instant> lastFailoverAt(VipStatus vip) {
         return Optional.ofNullable(vip.lastTransition())
                 .filter(last -> vip.transitions() > 1 && !Objects.equals(last.from(), last.to()))

@@ -357,9 +357,9 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     }
 
     /**
-     * Whether a definition of another owner, or a newer one, may be replaced. That is so if its VirtualIP no longer
-     * exists because somebody removed the finalizer by hand, or if etcd was restored from a backup. This asks the API
-     * server, because the cache may be outdated.
+     * Whether a definition of another owner, or a newer one, may be replaced. That is the case if a user removed the
+     * finalizer of its VirtualIP, or if etcd was restored from a backup. This queries the API server, because the cache
+     * may be stale.
      */
     private static boolean mayTakeOver(VirtualIP vip, Optional<VipStatus> told, KubernetesClient client) {
         Optional<VipSpec> there =

@@ -37,7 +37,7 @@ class AllocationPlannerTest {
         return new Claim(vip, all, all, "", Claim.Standing.ACCEPTED, NOON);
     }
 
-    /** Builds a request for one IPv4 address, unless it is told otherwise. */
+    /** Builds a request, by default for one IPv4 address. */
     private static final class Asking {
         private final String vip;
         private Map<String, String> labels = Map.of();
@@ -118,7 +118,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesTheLowestAddressThatNobodyHas() {
+    void allocatesTheLowestFreeAddress() {
         List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("by-hand", "192.0.2.2", "2001:db8::1"));
 
         assertThat(answer(List.of(FOUR), claims, web()))
@@ -176,7 +176,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void decidesTheSameInWhateverOrderThingsAreRead() {
+    void theResultDoesNotDependOnTheInputOrder() {
         List<Pool> pools = new ArrayList<>(List.of(FOUR, SIX, pool("more", "198.51.100.0/24")));
         List<Claim> claims = new ArrayList<>(List.of(claim("s1", "192.0.2.2"), claim("x", "192.0.2.1")));
         List<AllocationRequest> requests = new ArrayList<>(IntStream.range(0, 20)
@@ -195,18 +195,18 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void leavesAServiceWhatItHasThoughALowerOneIsFree() {
+    void keepsAServicesAddressEvenIfALowerOneIsFree() {
         assertGiven(answer(List.of(FOUR), List.of(claim("web", "192.0.2.5")), web()), "192.0.2.5");
         assertGiven(answer(List.of(onRequest(FOUR)), List.of(claim("web", "192.0.2.5")), web()), "192.0.2.5");
     }
 
     @Test
-    void givesAnotherAddressWhenThePoolHasItNoMore() {
+    void allocatesAnotherAddressWhenTheOldOneLeavesThePool() {
         assertGiven(answer(List.of(FOUR), List.of(claim("web", "198.51.100.5")), web()), "192.0.2.1");
     }
 
     @Test
-    void takesNothingFromAServiceForWhichThereIsNothingElse() {
+    void keepsAServicesAddressIfThereIsNoAlternative() {
         Allocation allocation = answer(List.of(), List.of(claim("web", "198.51.100.5")), web());
 
         assertRefused(allocation, Refusal.NO_POOL, "no VirtualIPPool assigns addresses to this Service automatically");
@@ -214,7 +214,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesBackTheAddressThatTheStatusShowsIfItIsStillFree() {
+    void restoresTheAddressInTheStatusIfItIsStillFree() {
         assertGiven(answer(List.of(FOUR), List.of(), web().showing("192.0.2.4")), "192.0.2.4");
         assertGiven(answer(List.of(FOUR), List.of(claim("a", "192.0.2.4")), web().showing("192.0.2.4")), "192.0.2.1");
         assertGiven(answer(List.of(FOUR), List.of(), web().showing("198.51.100.4")), "192.0.2.1");
@@ -241,7 +241,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void movesTheOneThatWasRefusedWhileNobodyKnowsWhatTheAgentsServe() {
+    void movesTheRefusedServiceWhileTheAgentsStateIsUnknown() {
         List<Address> disputed = List.of(Address.parse("192.0.2.1"));
         Claim refused = new Claim("a", disputed, List.of(), "four", Claim.Standing.REFUSED, NOON);
         Claim open = new Claim("b", disputed, List.of(), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
@@ -260,7 +260,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void doesNotGiveAwayWhatTheAgentsStillServeForAnother() {
+    void doesNotAllocateAnAddressThatTheAgentsStillServe() {
         Claim changing = new Claim(
                 "a",
                 List.of(Address.parse("192.0.2.6")),
@@ -273,7 +273,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void fulfilsAWishBeforeOthersAreGivenWhatComes() {
+    void allocatesRequestedAddressesFirst() {
         List<AllocationRequest> requests = List.of(
                 new Asking("early").done(),
                 new Asking("late").wishing("192.0.2.1").madeAfter(9).done());
@@ -287,7 +287,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void saysWhyAWishCannotBeFulfilledAndLeavesTheServiceWhatItHas() {
+    void explainsARefusedRequestAndKeepsTheCurrentAddress() {
         List<Pool> pools =
                 List.of(FOUR, new Pool("theirs", pool("", "198.51.100.0/24").ranges(), true, Set.of("b"), Map.of()));
         List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("web", "192.0.2.2"));
@@ -326,7 +326,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesFromAPoolThatIsAskedForByNameOnly() {
+    void usesAManualPoolOnlyIfItIsRequestedByName() {
         List<Pool> pools = List.of(onRequest(FOUR));
 
         assertRefused(
@@ -347,7 +347,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void prefersAPoolForSomeServicesToOneForAll() {
+    void prefersARestrictedPoolToAGeneralOne() {
         Pool own = new Pool("zoo", pool("", "198.51.100.0/24").ranges(), true, Set.of(), Map.of("tier", "front"));
 
         assertGiven(
@@ -357,7 +357,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesOneAddressOfEachFamilyIfItMust() {
+    void allocatesOneAddressOfEachFamilyIfRequired() {
         Pool both = pool("both", "198.51.100.0/24", "2001:db8:1::/64");
         Asking dual = web().families(Family.IPV6, Family.IPV4);
 
@@ -371,7 +371,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesWhatThereIsToAServiceThatPrefersBoth() {
+    void allocatesTheAvailableFamiliesIfDualStackIsPreferred() {
         Asking preferring = web().families(Family.IPV4, Family.IPV6).whatThereIs();
 
         assertGiven(answer(List.of(FOUR), List.of(), preferring), "192.0.2.1");
@@ -381,7 +381,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void takesNoAddressFromAServiceThatPrefersBothWhenThePoolOfOneIsGone() {
+    void aDualStackServiceKeepsBothAddressesWhenOnePoolIsGone() {
         Asking preferring = web().families(Family.IPV4, Family.IPV6).whatThereIs();
         List<Claim> both = List.of(claim("web", "192.0.2.4", "2001:db8::4"));
 
@@ -396,7 +396,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void doesForOneFamilyWhatIsAskedWhileThePoolOfTheOtherIsGone() {
+    void fulfilsARequestForOneFamilyWhileTheOthersPoolIsGone() {
         Asking wishing = web().families(Family.IPV4, Family.IPV6).whatThereIs().wishing("192.0.2.5");
 
         Allocation half = answer(List.of(FOUR), List.of(claim("web", "192.0.2.4", "2001:db8::4")), wishing);
@@ -407,7 +407,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesBackAFamilyWhenAPoolWithoutItIsAskedFor() {
+    void releasesAFamilyWhenAPoolWithoutItIsRequested() {
         assertGiven(
                 answer(
                         List.of(FOUR, SIX),
@@ -417,13 +417,13 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesBackTheFamilyThatAServiceHasNoMore() {
+    void releasesAFamilyThatTheServiceNoLongerHas() {
         assertGiven(answer(List.of(FOUR, SIX), List.of(claim("web", "192.0.2.1", "2001:db8::1")), web()), "192.0.2.1");
     }
 
     @Test
     @Timeout(60)
-    void costsNothingWithHugePoolsAndManyServices() {
+    void scalesToHugePoolsAndManyServices() {
         int many = 20_000;
         Pool huge = pool("huge", "2001:db8::/32", "10.0.0.0/8");
         List<Claim> claims = IntStream.rangeClosed(1, many)
@@ -449,7 +449,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void givesNoAddressOfANodeAndTakesOneBackThatTheAgentsRefuse() {
+    void skipsNodeAddressesAndReplacesOneThatTheAgentsRefuse() {
         Address first = Address.parse("192.0.2.1");
         Map<Address, String> nodes = Map.of(first, "the node 'n1'");
         Claim refused = new Claim("web", List.of(first), List.of(), "four", Claim.Standing.REFUSED, NOON);

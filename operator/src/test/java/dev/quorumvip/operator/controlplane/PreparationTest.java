@@ -76,7 +76,7 @@ class PreparationTest {
     }
 
     @Test
-    void namesWhatKubeadmHasNotWritten() throws Exception {
+    void namesMissingKubeadmFiles() throws Exception {
         Files.writeString(root.resolve("etc/pki/sa.key"), "");
         assertThatThrownBy(this::prepare).hasMessageEndingWith("sa.key contains no private key");
 

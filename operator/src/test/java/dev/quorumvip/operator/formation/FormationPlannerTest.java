@@ -42,7 +42,7 @@ class FormationPlannerTest {
     }
 
     @Test
-    void waitsForAnAgentThatIsThereAndSilentRatherThanFoundWithTooFew() {
+    void waitsForASilentAgentInsteadOfUsingTooFewFounders() {
         assertThat(next(List.of(unformed(1), silent(2)), Optional.empty(), LONG))
                 .singleElement()
                 .isInstanceOf(FormationStep.Wait.class);
@@ -58,13 +58,13 @@ class FormationPlannerTest {
     }
 
     @Test
-    void makesDoWithAnOddNumberOfFewerAgentsWhenThereAreNoMore() {
+    void usesASmallerOddNumberOfFoundersIfThereAreNoMoreAgents() {
         assertThat(next(List.of(unformed(1), unformed(2)), Optional.empty(), LONG))
                 .containsExactly(new FormationStep.Decide(new Founding(List.of("10.0.0.1:8800"), Optional.empty())));
     }
 
     @Test
-    void makesDoWithoutAnAgentThatDoesNotStartAfterAWhile() {
+    void stopsWaitingForAnAgentThatDoesNotStart() {
         List<AgentSight> oneFails = List.of(unformed(1), unformed(2), down(3));
         assertThat(next(oneFails, Optional.empty(), FormationPlanner.NOT_STARTING.minusNanos(1)))
                 .singleElement()
@@ -89,14 +89,14 @@ class FormationPlannerTest {
     }
 
     @Test
-    void tellsTheFoundersThatWereWrittenDownAndNobodyElse() {
+    void instructsOnlyTheRecordedFounders() {
         Founding known = new Founding(THREE, Optional.empty());
         assertThat(next(List.of(unformed(1), silent(2), unformed(3), unformed(4)), Optional.of(known), LONG))
                 .containsExactly(new FormationStep.Found(agent(1), THREE), new FormationStep.Found(agent(3), THREE));
     }
 
     @Test
-    void doesNotDecideAnewWhenTheFoundersAreGone() {
+    void doesNotChooseAgainWhenTheFoundersAreGone() {
         Founding known = new Founding(THREE, Optional.empty());
         assertThat(next(List.of(unformed(4), unformed(5), unformed(6)), Optional.of(known), LONG))
                 .singleElement()
@@ -104,7 +104,7 @@ class FormationPlannerTest {
     }
 
     @Test
-    void remembersTheClusterAndHasOthersJoinIt() {
+    void recordsTheClusterAndTellsOthersToJoin() {
         Founding known = new Founding(THREE, Optional.empty());
         assertThat(next(List.of(member(1, CLUSTER), member(2, CLUSTER), unformed(4)), Optional.of(known), LONG))
                 .containsExactly(
@@ -156,7 +156,7 @@ class FormationPlannerTest {
     }
 
     @Test
-    void goesOnWithTheRememberedClusterAndReportsAnAgentOfAnother() {
+    void keepsTheRecordedClusterAndReportsAnAgentOfAnother() {
         Founding known = new Founding(THREE, Optional.of(CLUSTER));
         assertThat(next(List.of(member(1, CLUSTER), member(2, "another"), unformed(3)), Optional.of(known), LONG))
                 .hasSize(2)
@@ -178,7 +178,7 @@ class FormationPlannerTest {
     }
 
     @Test
-    void givesNoAdviceWhileTheFoundersAreAtIt() {
+    void givesNoAdviceWhileTheClusterIsForming() {
         AgentSight forming = AgentSight.of(agent(1), standing(1, CLUSTER, MembershipState.FORMING, 0));
         assertThat(next(List.of(forming, unformed(2)), Optional.of(new Founding(THREE, Optional.of(CLUSTER))), LONG))
                 .containsExactly(new FormationStep.Wait("cluster " + CLUSTER + " is being formed"));

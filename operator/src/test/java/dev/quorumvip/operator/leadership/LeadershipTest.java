@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** A replica and an API server's mock that may not be ready. */
+/** A replica, and a mock API server that may not be ready. */
 @EnableKubernetesMockClient(https = false, crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
 @SuppressWarnings("NullAway.Init") // JUnit and setUp fill them in
 class LeadershipTest {
@@ -54,7 +54,7 @@ class LeadershipTest {
         AppenderBase<ILoggingEvent> recorder = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                // The replica of the test before may still be ending.
+                // The previous test's replica may still be stopping.
                 String warning = event.getKeyValuePairs().toString();
                 if (warning.contains(client.getMasterUrl().toString())) {
                     warnings.add(warning);
@@ -68,7 +68,7 @@ class LeadershipTest {
         leadership.start();
     }
 
-    /** A test that has the lock has no renewal take place. */
+    /** A test can block renewals by holding the lock. */
     private long now() {
         synchronized (nanos) {
             return nanos.get();
@@ -82,8 +82,8 @@ class LeadershipTest {
     }
 
     @Test
-    void warnsNowAndThenWhileTheServerIsAway() {
-        // This client repeats a call that is answered with 500, and does not fail for a long time.
+    void warnsPeriodicallyWhileTheServerIsUnavailable() {
+        // This client would retry a 500 response for a long time before it fails.
         readyz.set(400);
         int before = asked.get();
         await().atMost(LIMIT).until(() -> asked.get() > before + 3);
@@ -126,13 +126,13 @@ class LeadershipTest {
     }
 
     @Test
-    void asksForTheLeaseWhereItMayNotAskForReadiness() {
+    void asksForTheLeaseEvenIfReadyzIsForbidden() {
         readyz.set(403);
         await().atMost(LIMIT).until(leadership::leads);
     }
 
     @Test
-    void makesItsTermWhileTheServerIsAway() {
+    void preparesItsTermWhileTheServerIsUnavailable() {
         await().atMost(LIMIT).until(() -> made.get() == 1);
         assertThat(started).hasValue(0);
 
@@ -151,7 +151,7 @@ class LeadershipTest {
     }
 
     @Test
-    void stopsWhileTheServerIsAway() {
+    void stopsWhileTheServerIsUnavailable() {
         await().atMost(LIMIT).until(() -> asked.get() > 0);
         leadership.close();
         await().atMost(LIMIT)
@@ -162,7 +162,7 @@ class LeadershipTest {
     }
 
     @Test
-    void hasNoMandateWhenTheLeaseWasNotRenewedLatelyAndGoesOnAllTheSame() {
+    void losesItsMandateButKeepsItsTermWhenTheLeaseIsNotRenewed() {
         readyz.set(200);
         await().atMost(LIMIT).until(() -> mandate.getAsBoolean());
 
@@ -172,12 +172,12 @@ class LeadershipTest {
         }
 
         assertThat(leadership.leads()).isTrue();
-        // It renews each two seconds.
+        // It renews every two seconds.
         await().atMost(LIMIT).until(() -> mandate.getAsBoolean());
     }
 
     @Test
-    void isInTroubleWhenItsTermHasStoppedToAct() {
+    void reportsAFailureWhenItsTermHasStopped() {
         readyz.set(200);
         await().atMost(LIMIT).until(leadership::leads);
         assertThat(leadership.trouble()).isEmpty();
@@ -186,7 +186,7 @@ class LeadershipTest {
     }
 
     @Test
-    void isInTroubleWhenItsTermCannotBeginAndLeavesTheLeaseToAnother() {
+    void reportsAFailureAndReleasesTheLeaseWhenItsTermCannotStart() {
         startable.set(false);
         readyz.set(200);
         await().atMost(LIMIT).until(() -> leadership.trouble().isPresent());
@@ -202,7 +202,7 @@ class LeadershipTest {
     }
 
     @Test
-    void contendsOnAfterALeaseThatCannotBeUnderstood() {
+    void remainsACandidateAfterReadingAnInvalidLease() {
         server.expect()
                 .get()
                 .withPath("/apis/coordination.k8s.io/v1/namespaces/" + NAMESPACE + "/leases/" + LEASE)
@@ -224,7 +224,7 @@ class LeadershipTest {
         return client.leases().inNamespace(NAMESPACE).withName(LEASE).get() != null;
     }
 
-    /** One that is given back ends after a second. */
+    /** A released Lease has a duration of one second. */
     private boolean isGivenBack() {
         return client.leases()
                         .inNamespace(NAMESPACE)

@@ -41,7 +41,7 @@ class LoopTest {
     }
 
     @Test
-    void livesNoMoreAfterWhatItDidNotExpect() {
+    void isNotLiveAfterAnUnexpectedException() {
         loop.start();
         more.release(3);
         await().atMost(LIMIT).until(() -> !loop.live());
@@ -49,7 +49,7 @@ class LoopTest {
     }
 
     @Test
-    void doesNotLiveWhenATurnTakesForEver() {
+    void isNotLiveWhenATurnHangs() {
         loop.start();
         nanos.addAndGet(Loop.STUCK.toNanos());
         assertThat(loop.live()).isFalse();
@@ -58,7 +58,7 @@ class LoopTest {
     }
 
     @Test
-    void livesThroughALongTurnOfWhichPartsAreDone() {
+    void staysLiveDuringALongTurnThatMakesProgress() {
         loop.start();
         nanos.addAndGet(Loop.STUCK.toNanos() - 1);
         loop.progressed();
@@ -69,7 +69,7 @@ class LoopTest {
     }
 
     @Test
-    void closesWithoutHavingBegun() {
+    void closesWithoutBeingStarted() {
         assertThatCode(loop::close).doesNotThrowAnyException();
     }
 }

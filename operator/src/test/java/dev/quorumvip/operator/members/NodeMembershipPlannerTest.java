@@ -76,7 +76,7 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
-    void doesNothingWhereAllIsInStep() {
+    void doesNothingWhenEverythingIsInSync() {
         assertThat(next(
                         List.of(member(1, MARKED, false, true), member(2, MARKED, false, true)),
                         List.of(node(1), node(2)),
@@ -86,7 +86,7 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
-    void leavesMembersAloneThatAreNoNodes() {
+    void ignoresMembersThatAreNotNodes() {
         assertThat(next(List.of(member(9, Map.of(), false, false)), List.of(node(1)), BOTH, 0))
                 .isEmpty();
         assertThat(next(List.of(member(9, Map.of(), false, false)), List.of(node(1)), BOTH, at(Duration.ofDays(1))))
@@ -127,7 +127,7 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
-    void leavesADrainAloneThatAPersonAskedFor() {
+    void keepsADrainThatAUserRequested() {
         assertThat(next(List.of(member(1, MARKED, true, true)), List.of(node(1)), BOTH, 0))
                 .isEmpty();
         assertThat(next(List.of(member(1, MARKED, true, true)), List.of(leaving(1)), BOTH, 0))
@@ -155,14 +155,14 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
-    void doesNotRemoveAMemberThatLives() {
+    void doesNotRemoveALiveMember() {
         List<MemberStatus> members = List.of(member(2, MARKED, false, true));
         next(members, List.of(), List.of(), at(Duration.ZERO));
         assertThat(next(members, List.of(), List.of(), at(Duration.ofHours(1)))).isEmpty();
     }
 
     @Test
-    void beginsToCountAnewWhenTheNodeWasThereAgain() {
+    void restartsTheTimerWhenTheNodeReappears() {
         List<MemberStatus> members = List.of(member(2, MARKED, false, false));
         List<AgentPod> both = List.of(agent(2));
         next(members, List.of(), both, at(Duration.ZERO));
@@ -189,7 +189,7 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
-    void keepsTheLabelsThatSomethingDependsOnWhereANodeHasMoreThanAMemberCan() {
+    void keepsTheLabelsInUseWhenANodeHasTooMany() {
         Map<String, String> many = IntStream.range(0, NodeMembershipPlanner.LABELS_MAX + 1)
                 .boxed()
                 .collect(Collectors.toMap("a%03d"::formatted, String::valueOf));

@@ -44,7 +44,7 @@ class SecretKeeperTest {
     }
 
     @Test
-    void makesWhatIsMissingAndASecondReplicaChangesNothing() throws Exception {
+    void createsMissingSecretsAndASecondReplicaChangesNothing() throws Exception {
         keeper().keep();
         Map<String, Map<String, String>> made = secrets();
         assertThat(made).containsOnlyKeys("cluster", "agent", "operator");
@@ -57,7 +57,7 @@ class SecretKeeperTest {
     }
 
     @Test
-    void bothCertificatesAreOfOneAuthorityAndSayWhoTheyAreFor() throws Exception {
+    void bothCertificatesShareOneAuthorityAndNameTheirRoles() throws Exception {
         keeper().keep();
         assertThat(text("agent", "ca.crt")).isEqualTo(text("operator", "ca.crt"));
         for (TlsRole role : TlsRole.values()) {
@@ -71,9 +71,11 @@ class SecretKeeperTest {
         }
     }
 
-    /** An Argo CD that no longer finds them in the chart removes them, and agents with another secret would hear nobody. */
+    /**
+     * Argo CD prunes Secrets that are no longer in the chart, and agents with a different secret could not communicate.
+     */
     @Test
-    void whatWasDeletedIsMadeAgainAsItWas() throws Exception {
+    void restoresDeletedSecretsUnchanged() throws Exception {
         SecretKeeper keeper = keeper();
         keeper.keep();
         Map<String, Map<String, String>> made = secrets();
@@ -83,7 +85,7 @@ class SecretKeeperTest {
     }
 
     @Test
-    void takesWhatTheStaticPodsOfAControlPlaneHavePublished() throws Exception {
+    void usesTheCredentialsThatStaticPodsHavePublished() throws Exception {
         ControlPlaneTrust trust = new ControlPlaneTrust("key");
         Map<String, String> published = trust.forChart();
         SecretBuilder secret = new SecretBuilder()
@@ -119,7 +121,7 @@ class SecretKeeperTest {
     }
 
     @Test
-    void ownFilesAreThereAtOnceAndFollowTheSecret() throws Exception {
+    void privateFilesExistImmediatelyAndFollowTheSecret() throws Exception {
         SecretKeeper keeper = keeper();
         TlsFiles files = keeper.files();
         assertThat(open(files, TlsRole.OPERATOR).certificate()).isNotNull();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The keeper with an API server's mock, in which nothing else works but what tells of VirtualIPs that agents know them. */
+/** Tests the controller with a mock API server, and fake agents that only acknowledge VirtualIPs. */
 @EnableKubernetesMockClient(https = false, crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
 @SuppressWarnings("NullAway.Init") // JUnit and setUp fill them in
 class ServiceControllerTest {
@@ -72,7 +72,7 @@ class ServiceControllerTest {
         startKeeper();
     }
 
-    /** Agents that have each VirtualIP at once, as far as its status goes. */
+    /** Fake agents that immediately acknowledge each VirtualIP in its status. */
     private final class Agents implements ResourceEventHandler<VirtualIP> {
         @Override
         public void onAdd(VirtualIP vip) {
@@ -99,7 +99,7 @@ class ServiceControllerTest {
 
         @Override
         public void onDelete(VirtualIP vip, boolean unknownState) {
-            // They forget it.
+            // The fake agents ignore this.
         }
     }
 
@@ -207,7 +207,7 @@ class ServiceControllerTest {
     }
 
     @Test
-    void saysThatAPoolIsExhaustedAndGivesWhatAnotherServiceGivesBack() {
+    void reportsAnExhaustedPoolAndReusesAReleasedAddress() {
         pool("small", "192.0.2.1/32");
         service("web");
         awaitShown("web", "192.0.2.1");
@@ -228,7 +228,7 @@ class ServiceControllerTest {
         awaitShown("late", "192.0.2.1");
     }
 
-    /** How many addresses of a pool are given away, and how many are left. */
+    /** The numbers of allocated and free addresses in a pool. */
     private String status(String pool) {
         return Optional.ofNullable(
                         client.resources(VirtualIPPool.class).withName(pool).get())
@@ -272,7 +272,7 @@ class ServiceControllerTest {
     }
 
     @Test
-    void goesOnWhereAnotherOperatorStopped() {
+    void continuesWhereAnotherOperatorStopped() {
         pool("main", "192.0.2.0/24");
         service("a");
         awaitShown("a", "192.0.2.1");
@@ -306,7 +306,7 @@ class ServiceControllerTest {
     }
 
     @Test
-    void followsAWishThatIsMadeLater() {
+    void appliesALaterAddressRequest() {
         pool("main", "192.0.2.0/24");
         service("web");
         awaitShown("web", "192.0.2.1");
@@ -369,7 +369,7 @@ class ServiceControllerTest {
             Thread.sleep(2_000);
             return server.getRequestCount() == before;
         });
-        // Three writes, the question before each patch, an Event, the test's own, and two for what the agents know.
+        // Three writes, a read before each patch, an Event, the test's own request, and two for the fake agents.
         assertThat(server.getRequestCount() - polls.get()).isLessThan(many * 11);
     }
 }

@@ -53,7 +53,7 @@ class OrphansTest {
     }
 
     @Test
-    void startsAnewIfTheResourceExistedMeanwhile() {
+    void restartsTheTimerIfTheResourceReappeared() {
         orphans.find(WEB, 0);
         owners = ITS_OWNER;
         orphans.find(WEB, LATER - 1);

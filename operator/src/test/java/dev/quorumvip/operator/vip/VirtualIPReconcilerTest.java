@@ -46,7 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The reconciler with an API server's mock and agents in memory. */
+/** Tests the reconciler with a mock API server and in-memory agents. */
 @EnableKubernetesMockClient(https = false, crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
 @SuppressWarnings("NullAway.Init") // JUnit and setUp fill them in
 class VirtualIPReconcilerTest {
@@ -98,7 +98,7 @@ class VirtualIPReconcilerTest {
         operator = new Operator(overrides -> overrides
                 .withKubernetesClient(client)
                 .withCloseClientOnStop(false)
-                // The mock knows no server-side apply.
+                // The mock does not support server-side apply.
                 .withUseSSAToPatchPrimaryResource(false));
         operator.register(
                 reconciler, config -> config.withGenerationAware(false).withOnUpdateFilter(reconciler::isNews));
@@ -344,7 +344,7 @@ class VirtualIPReconcilerTest {
         agentsHave(VipState.HELD, "n1");
         awaitCondition(ConditionType.READY, "True Held");
 
-        // As an operator does that was cut off and does not know yet that it is no longer the leader.
+        // Simulates an operator that was cut off and does not know yet that it has lost leadership.
         write(() -> web().editStatus(vip -> {
             vip.setStatus(null);
             return vip;

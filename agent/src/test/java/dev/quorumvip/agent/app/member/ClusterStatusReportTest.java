@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What A says of a cluster in which it and B keep their sessions; the VIP web is B's. */
+/** The status that A reports. A and B keep their sessions, and the VIP web is assigned to B. */
 class ClusterStatusReportTest {
     private static final Duration HEARD_SPAN = Duration.ofSeconds(1);
     private static final long MAC = 0x02_00_00_00_00_09L;
@@ -61,7 +61,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysAssignedUntilTheHolderItselfSaysThatItHasTheAddress() {
+    void showsAssignedUntilTheHolderReportsTheAddressAsBound() {
         bench.hear(B);
         assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
         assertThat(web().holder())
@@ -70,7 +70,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysHeldOnTheHoldersOwnWord() {
+    void showsHeldAfterTheHoldersReport() {
         bench.hear(B, HOLDING);
         assertThat(web().state()).isEqualTo(VipState.HELD);
         assertThat(web().holder())
@@ -84,20 +84,20 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void takesNobodyElsesWordForIt() {
+    void ignoresHoldingReportsFromOtherNodes() {
         bench.hear(B);
         bench.hear(C, HOLDING);
         assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
     }
 
     @Test
-    void takesNoWordOfAnOlderGrantForIt() {
+    void ignoresAHoldingReportForAnOlderGrant() {
         bench.hear(B, new Holding(new GrantNumber(9), MAC, "eth5", 0));
         assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
     }
 
     @Test
-    void saysHeldNoLongerThanTheHoldersWordIsFresh() {
+    void showsHeldOnlyWhileTheHoldersReportIsFresh() {
         bench.hear(B, HOLDING);
         bench.confirmedFor(HEARD_SPAN);
         assertThat(web().state()).isEqualTo(VipState.HELD);
@@ -107,7 +107,7 @@ class ClusterStatusReportTest {
 
     /** A follower gets only every third renewal of another one. */
     @Test
-    void saysHeldBetweenTheRenewalsOfASlowerHolder() {
+    void showsHeldBetweenTheRenewalsOfASlowerHolder() {
         Duration slow = HEARD_SPAN.dividedBy(2);
         bench.hear(B, 1, HOLDING);
         bench.confirmedFor(slow);
@@ -120,7 +120,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysHeldHereWhenItHasTheAddressItself() {
+    void showsHeldWhenThisNodeHasBoundTheAddress() {
         bench.log.append(new Command.SetVip("db", VipDefinition.of(VipAddress.parse("192.0.2.101/24"))));
         bench.log.append(new Command.Assign("db", session(A, 1), TransitionReason.FIRST_ASSIGNMENT, 1_000));
         assertThat(vip("db").state()).isEqualTo(VipState.ASSIGNED);
@@ -135,7 +135,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysUnknownAndNamesNobodyWhenNoMajorityAnswers() {
+    void showsUnknownAndNoHolderWithoutAQuorum() {
         bench.hear(B, HOLDING);
         bench.loop.advance(MemberBench.TIMING.leaseDuration());
         VipStatus web = web();
@@ -148,7 +148,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysUnknownWhenItsOwnLogLagsBehindWhatVotersTold() {
+    void showsUnknownWhenItsLogLagsBehindTheVoters() {
         bench.hear(B, HOLDING);
         bench.behind();
         bench.confirmedFor(Duration.ofMillis(1_005));
@@ -168,7 +168,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void tellsWhoCouldNotHoldAVipThatNobodyHas() {
+    void listsTheNodesThatFailedToHoldAnUnassignedVip() {
         bench.hear(B, HOLDING);
         bench.moved();
         assertThat(web().unable()).isEmpty();
@@ -192,7 +192,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void saysReleasingWhileTheHolderIsAskedToLetGo() {
+    void showsReleasingWhileTheGrantIsRevoked() {
         bench.hear(B, HOLDING);
         bench.log.append(new Command.Revoke("web", new GrantNumber(1), TransitionReason.VIP_CHANGED));
         assertThat(web().state()).isEqualTo(VipState.RELEASING);
@@ -207,9 +207,9 @@ class ClusterStatusReportTest {
         assertThat(web().holder()).isNull();
     }
 
-    /** Who deletes one waits until it is gone, and its holder may still have it. */
+    /** A client that deletes a VIP waits until it disappears, and the holder may still have it bound. */
     @Test
-    void doesNotLeaveOutAVipThatIsBeingDeletedWhenNoMajorityAnswers() {
+    void listsAVipThatIsBeingDeletedEvenWithoutAQuorum() {
         bench.hear(B, HOLDING);
         bench.log.append(new Command.DeleteVip("web"));
         bench.loop.advance(MemberBench.TIMING.leaseDuration());
@@ -219,7 +219,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void tellsHowEachMemberDoes() {
+    void reportsTheStateOfEachMember() {
         bench.log.append(new Command.AddMember(D, "d", address(D)));
         bench.hear(B, HOLDING);
         assertThat(member(A))
@@ -244,7 +244,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void tellsTheLastTransitionEvenWhenNothingIsConfirmed() {
+    void reportsTheLastTransitionEvenWhenNothingIsConfirmed() {
         bench.loop.advance(MemberBench.TIMING.leaseDuration());
         assertThat(web().lastTransition())
                 .isNotNull()
@@ -254,7 +254,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void tellsHowLongTheLastTransitionTookOnceTheLogHasIt() {
+    void reportsTheLastTransitionsDurationOnceItIsCommitted() {
         assertThat(web().lastTransition())
                 .isEqualTo(new VipTransition(null, "b", "FIRST_ASSIGNMENT", Instant.ofEpochMilli(1_000), null, null));
         bench.log.append(new Command.RecordTiming(
@@ -270,7 +270,7 @@ class ClusterStatusReportTest {
     }
 
     @Test
-    void makesAnOldViewUnknownWithoutItsHolders() {
+    void marksAStaleViewUnknownAndOmitsItsHolders() {
         bench.hear(B, HOLDING);
         View old = ClusterStatusReport.unknown(view());
         assertThat(old.vips()).allSatisfy(vip -> {

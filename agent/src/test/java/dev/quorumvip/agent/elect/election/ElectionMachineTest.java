@@ -217,7 +217,7 @@ class ElectionMachineTest {
         assertThat(at(3_251, new Tick())).contains(new Open());
     }
 
-    /** Otherwise a check that fails every now and then would cause one session after the other. */
+    /** Otherwise an intermittently failing check would create sessions continuously. */
     @Test
     void waitsLongerAfterEachSessionThatWasNeverRenewed() {
         opened();
@@ -369,7 +369,7 @@ class ElectionMachineTest {
         assertThat(at(13_010, new Renewed(MINE, at(13_000)))).noneMatch(Release.class::isInstance);
     }
 
-    /** The release of that session may still be on its way. */
+    /** The release of that session may still be in flight. */
     @Test
     void neverLeadsAgainWithASessionThatItHasGivenUp() {
         holdTheVip();
@@ -435,7 +435,7 @@ class ElectionMachineTest {
 
     /** Otherwise the next leader might hold the VIP while an earlier one still does. */
     @Test
-    void tellsOnReleaseThatThePreviousLeaseMayNotBeOver() {
+    void reportsOnReleaseThatThePreviousLeaseMayStillBeValid() {
         holdTheVip();
         opened();
         seen(40, absent(8));
@@ -444,7 +444,7 @@ class ElectionMachineTest {
     }
 
     @Test
-    void tellsOnReleaseThatThePreviousLeaseIsOver() {
+    void reportsOnReleaseThatThePreviousLeaseHasExpired() {
         holdTheVip();
         opened();
         seen(40, absent(8));
@@ -466,7 +466,7 @@ class ElectionMachineTest {
         assertThat(at(2, new Opened(MINE, at(0)))).containsExactly(new ReleaseAndEnd(MINE, false));
     }
 
-    /** If somebody deletes the key by hand, there is no lock delay, and the leader notices it a little later. */
+    /** If a user deletes the key, there is no lock delay, and the leader notices only a little later. */
     @Test
     void waitsForThePreviousLeaseIfTheKeyIsJustMissing() {
         holdTheVip();
@@ -619,7 +619,7 @@ class ElectionMachineTest {
         assertThat(at(350, new Rewritten(MINE, at(340)))).contains(new Extend(at(340)));
     }
 
-    /** Consul may take seconds to refuse a request. The next ones are sent on time all the same. */
+    /** Consul may take seconds to refuse a request. Later requests are still sent on time. */
     @Test
     void asksMoreOftenUnderLimitsAsTheLeaseRunsOut() {
         holdTheVip();
@@ -686,7 +686,7 @@ class ElectionMachineTest {
         return at(0, new Opened(MINE, at(0)));
     }
 
-    /** Takes the lock with a request that was sent then. */
+    /** Acquires the lock with a request that was sent at that time. */
     private List<ElectionAction> leading(long sentMillis) {
         opened();
         seen(sentMillis - 10, held(5, "", ""));

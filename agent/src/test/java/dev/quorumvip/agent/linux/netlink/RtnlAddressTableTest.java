@@ -71,7 +71,7 @@ class RtnlAddressTableTest extends AddressTableContract {
         assertThat(net.ipNear("route show")).doesNotContain("192.0.2.10");
     }
 
-    /** What comes back stands behind what stayed, as after a DHCP client has taken its lease anew. */
+    /** An address that is added again is listed last, for example after a DHCP client got a new lease. */
     @Test
     void staysBehindTheMachinesOwnAddressAfterThatWasAddedAgain() throws Exception {
         net.ipNear("address add 192.0.2.1/24 dev eth0");
@@ -88,7 +88,7 @@ class RtnlAddressTableTest extends AddressTableContract {
     }
 
     @Test
-    void changesNoVipInTheRightPlace() throws Exception {
+    void doesNotReorderAVipThatIsAlreadyInOrder() throws Exception {
         net.ipNear("address add 192.0.2.1/24 dev eth0");
         bindBoth();
         assertThat(table.keepBehindOwn(all(), LIFETIME.multipliedBy(10))).isFalse();
@@ -159,7 +159,7 @@ class RtnlAddressTableTest extends AddressTableContract {
                 AddressOnLink.single(interfaceIndex, InetAddress.getByName("192.0.2.11")));
     }
 
-    /** As programs see them that ask for the addresses of an interface. */
+    /** The interface's addresses, as applications see them. */
     private List<String> ipv4() throws Exception {
         return table.list().stream()
                 .filter(a -> a.interfaceIndex() == interfaceIndex && a.ip() instanceof Inet4Address)
@@ -218,7 +218,7 @@ class RtnlAddressTableTest extends AddressTableContract {
     }
 
     @Test
-    void removesThePrimaryAddressOfASubnetAlone() throws Exception {
+    void removesOnlyThePrimaryAddressOfASubnet() throws Exception {
         net.ipNear("address add 192.0.2.10/24 dev eth0");
         net.ipNear("address add 192.0.2.1/24 dev eth0");
         assertThat(net.ipNear("address show dev eth0 to 192.0.2.1")).contains("secondary");

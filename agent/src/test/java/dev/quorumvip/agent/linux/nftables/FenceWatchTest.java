@@ -54,7 +54,7 @@ class FenceWatchTest {
     }
 
     @Test
-    void fencesAnAssignedAddressAtOnceUntilItIsKnownToBeAServices() throws Exception {
+    void fencesAnAssignedAddressUntilItIsKnownToBelongToAService() throws Exception {
         fence.guard(List.of(WEB));
         assertThat(tables.fencedVips()).containsExactly(WEB);
         fence.cover(new Coverage(Set.of(), Set.of(WEB)));

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * When a gate is open, whatever holds the process up. What the kernel makes of the rules is {@link NftFenceKernelTest}.
+ * Tests when a gate is open, however the process is delayed. {@link NftFenceKernelTest} tests the rules in a real
+ * kernel.
  */
 class NftFenceTest {
     private static final InetAddress WEB = ip("192.0.2.10");
@@ -46,7 +47,7 @@ class NftFenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
-    void theKernelClosesItBeforeTheDeadline(String address) throws Exception {
+    void theKernelClosesAGateBeforeTheDeadline(String address) throws Exception {
         InetAddress ip = ip(address);
         open(LEASE, ip);
         clock.advance(LEASE.minus(PERMIT).minusMillis(10));
@@ -56,7 +57,7 @@ class NftFenceTest {
     }
 
     @Test
-    void theKernelClosesItInTimeThoughNtpSlowsItsClockDown() throws Exception {
+    void theKernelClosesAGateInTimeEvenIfNtpSlowsItsClock() throws Exception {
         SimulatedNft slow = new SimulatedNft(() -> clock.nanos() / 10 * 9, () -> {}, () -> {});
         NftFence its = slow.fence(LEASE, () -> clock.nanos());
         its.guard(List.of(WEB));
@@ -69,7 +70,7 @@ class NftFenceTest {
     }
 
     @Test
-    void anExtensionKeepsAllGatesOpenThatAreGranted() throws Exception {
+    void anExtensionKeepsAllGrantedGatesOpen() throws Exception {
         fence.guard(List.of(WEB, WEB6, DB));
         fence.begin(in(LEASE));
         fence.grant(List.of(WEB, WEB6));
@@ -82,7 +83,7 @@ class NftFenceTest {
     }
 
     @Test
-    void anExtensionBeginsNothing() throws Exception {
+    void anExtensionDoesNotBeginALease() throws Exception {
         assertThat(fence.extend(in(LEASE))).as("no lease was begun").isFalse();
         open(LEASE, WEB);
         clock.advance(LEASE);
@@ -91,7 +92,7 @@ class NftFenceTest {
     }
 
     @Test
-    void whatWasGrantedUnderAFormerLeaseStaysClosedUnderTheNext() throws Exception {
+    void aGateOfThePreviousLeaseStaysClosedUnderTheNext() throws Exception {
         open(LEASE, WEB, WEB6);
         clock.advance(LEASE);
         assertThat(fence.begin(in(LEASE))).isTrue();
@@ -103,15 +104,15 @@ class NftFenceTest {
     }
 
     @Test
-    void alsoWhenTheFormerLeaseStillRuns() throws Exception {
+    void aGateOfThePreviousLeaseStaysClosedEvenIfThatLeaseIsStillValid() throws Exception {
         open(LEASE, WEB);
         assertThat(fence.begin(in(LEASE))).isTrue();
         assertThat(kernel.passes(WEB)).isFalse();
     }
 
-    /** The process decides under a lease, is stopped until that is over, and goes on. */
+    /** The process decides under a lease, is paused until the lease has expired, and resumes. */
     @Test
-    void aGrantThatComesTooLateOpensNothingNowAndNothingLater() throws Exception {
+    void aLateGrantNeverOpensAGate() throws Exception {
         open(LEASE, DB);
         fence.guard(List.of(WEB));
         clock.advance(LEASE);
@@ -124,14 +125,14 @@ class NftFenceTest {
     }
 
     @Test
-    void doesNotBeginWhenItIsTooLate() throws Exception {
+    void doesNotBeginALeaseTooLate() throws Exception {
         fence.guard(List.of(WEB));
         assertThat(fence.begin(clock.nanos())).isFalse();
         assertThat(fence.begin(in(PERMIT))).isFalse();
         assertThat(kernel.leaseRuns()).isFalse();
     }
 
-    /** Some kernels take a time-out that is less than a tick for none at all: such a gate would never close. */
+    /** Some kernels treat a timeout of less than one tick as no timeout, so the gate would never close. */
     @ParameterizedTest
     @ValueSource(ints = {100, 200, 500, 2_000, 30_000})
     void hasAStepNearEachTimeoutButNoneOfLessThanATick(int lease) {
@@ -144,7 +145,7 @@ class NftFenceTest {
     }
 
     @Test
-    void givesItselfMoreTimeOnABusyMachine() throws Exception {
+    void allowsMoreTimeOnABusyMachine() throws Exception {
         open(LEASE, WEB);
         pauseBefore = () -> clock.advance(PERMIT);
         assertThat(fence.extend(in(LEASE))).isTrue();
@@ -153,14 +154,14 @@ class NftFenceTest {
     }
 
     @Test
-    void grantsNothingWhereNoLeaseWasBegun() throws Exception {
+    void grantsNothingWithoutALease() throws Exception {
         fence.guard(List.of(WEB));
         assertThat(fence.grant(List.of(WEB))).isFalse();
         assertThat(kernel.isGranted(WEB)).isFalse();
     }
 
     @Test
-    void shutsAtOnceAndLetsGo() throws Exception {
+    void closesAGateImmediatelyAndReleasesIt() throws Exception {
         open(LEASE, WEB, WEB6, DB);
         fence.shut(List.of(WEB, WEB6));
         assertThat(kernel.passes(WEB)).isFalse();
@@ -177,7 +178,7 @@ class NftFenceTest {
     }
 
     @Test
-    void guardingAnewClosesNothing() throws Exception {
+    void guardingAgainClosesNoGate() throws Exception {
         open(LEASE, WEB);
         fence.guard(List.of(WEB, DB));
         assertThat(kernel.passes(WEB)).isTrue();
@@ -185,7 +186,7 @@ class NftFenceTest {
     }
 
     @Test
-    void makesTheTableAnewThatSomebodyTookAway() throws Exception {
+    void recreatesADeletedTable() throws Exception {
         open(LEASE, WEB);
         fence.guard(List.of(DB));
         kernel.flushRuleset();
@@ -210,9 +211,9 @@ class NftFenceTest {
         assertThat(kernel.passes(WEB6)).isFalse();
     }
 
-    /** Else it would go by the gates of then, and what is held since would have none. */
+    /** Otherwise the saved gates would apply, and VIPs that were acquired later would have none. */
     @Test
-    void makesTheTableAnewInWhosePlaceASavedOneWasLoaded() throws Exception {
+    void recreatesATableThatWasReplacedByASavedCopy() throws Exception {
         open(LEASE, WEB);
         Runnable load = kernel.save();
         assertThat(fence.extend(in(LEASE))).isTrue();
@@ -242,7 +243,7 @@ class NftFenceTest {
     }
 
     @Test
-    void leavesNothingBehindButWhatIsStillGuarded() throws Exception {
+    void cleansUpEverythingExceptGuardedAddresses() throws Exception {
         fence.guard(List.of(WEB));
         fence.close();
         assertThat(kernel.hasTable()).isTrue();
@@ -251,9 +252,9 @@ class NftFenceTest {
         assertThat(kernel.hasTable()).isFalse();
     }
 
-    /** Long after the kernel has taken its address off. */
+    /** This happens long after the kernel has removed the address. */
     @Test
-    void aGateWithoutAnAgentOpensInTheEnd() throws Exception {
+    void aGateWithoutAnAgentEventuallyOpens() throws Exception {
         open(LEASE, WEB);
         clock.advance(FenceTable.WITHOUT_AGENT.minusSeconds(1));
         assertThat(kernel.passes(WEB)).isFalse();
@@ -264,7 +265,7 @@ class NftFenceTest {
     }
 
     @Test
-    void extensionsAreSignsOfLife() throws Exception {
+    void extensionsCountAsHeartbeats() throws Exception {
         open(LEASE, WEB);
         Duration step = LEASE.dividedBy(2);
         for (long left = 2 * FenceTable.WITHOUT_AGENT.dividedBy(step); left > 0; left--) {
@@ -276,7 +277,7 @@ class NftFenceTest {
     }
 
     @Test
-    void replacesTheTableOfAnEarlierLife() throws Exception {
+    void replacesTheTableOfAnEarlierRun() throws Exception {
         open(LEASE, WEB);
         NftFence next = kernel.fence(LEASE, clock);
         assertThat(kernel.isGuarded(WEB)).isFalse();
@@ -286,7 +287,7 @@ class NftFenceTest {
     }
 
     @Test
-    void triesAgainWhenItWasHeldUpForAMoment() throws Exception {
+    void retriesAfterAShortPause() throws Exception {
         open(LEASE, WEB);
         clock.advance(LEASE.dividedBy(5));
         long deadline = in(LEASE);
@@ -314,9 +315,8 @@ class NftFenceTest {
     }
 
     /**
-     * The process may be stopped for any time before and after each command, and never go on after any. With an even
-     * seed, the kernel delays commands and changes their order. The process may give one of its addresses up while it goes on
-     * with the others.
+     * The process may be paused for any time before and after each command, or killed after it. With an even seed, the
+     * kernel delays and reorders commands. The process may release one address and keep the others.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -354,7 +354,8 @@ class NftFenceTest {
                     }
                     everOpen += kernel.passes(WEB) ? 1 : 0;
                     if (holdsDb && random.nextInt(5) == 0) {
-                        // Without a word to the fence: as when a lease ran out, and it is not wanted under the next.
+                        // The fence is not notified, as when a lease has expired and the VIP is not assigned under the
+                        // next one.
                         holdsDb = false;
                         clock.advance(LEASE);
                     }
@@ -366,7 +367,7 @@ class NftFenceTest {
                     clock.advance(Duration.ofMillis(random.nextInt(200)));
                 }
             } catch (Ended e) {
-                // Killed, in the midst of something.
+                // The process was killed during an operation.
             }
             if (latest != Long.MIN_VALUE && kernel.isGuarded(WEB)) {
                 clock.advance(Duration.ofNanos(Math.max(0, latest - clock.nanos())));
@@ -455,7 +456,7 @@ class NftFenceTest {
     }
 
     @Test
-    void pausesAtTheStartAreNotTakenForAKernelThatIgnoresCommands() {
+    void startupPausesAreNotMistakenForAKernelThatIgnoresCommands() {
         int[] pauses = {5};
         pauseAfter = () -> clock.advance(pauses[0]-- > 0 ? LEASE : Duration.ZERO);
         assertThat(kernel.fence(LEASE, clock).isArmed()).isTrue();

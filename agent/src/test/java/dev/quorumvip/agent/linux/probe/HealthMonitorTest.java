@@ -101,7 +101,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void probeThatThrowsHasFailed() throws Exception {
+    void aProbeThatThrowsCountsAsFailed() throws Exception {
         bench.probe(check, () -> {
             throw new IllegalStateException("broken");
         });
@@ -155,7 +155,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void closesWhateverIsRunning() throws Exception {
+    void closesDespiteRunningChecks() throws Exception {
         CountDownLatch begun = new CountDownLatch(2);
         CountDownLatch never = new CountDownLatch(1);
         HealthCheck deaf = TestChecks.tcp("deaf", OFTEN);
@@ -166,7 +166,7 @@ class HealthMonitorTest {
                 try {
                     ended = never.await(1, TimeUnit.MINUTES);
                 } catch (InterruptedException e) {
-                    // Goes on.
+                    // Ignores the interrupt.
                 }
             }
             return GOOD;

@@ -44,14 +44,14 @@ class DefinitionReaderTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     @Test
-    void whatIsNotSaidIsTheDefault() throws Exception {
+    void omittedFieldsGetTheirDefaults() throws Exception {
         assertThat(read("{\"address\":\"10.0.0.5/24\"}")).isEqualTo(VipDefinition.of(VipAddress.parse("10.0.0.5/24")));
         assertThat(read("{\"addresses\":[\"10.0.0.5/24\"],\"interface\":null,\"paused\":null}"))
                 .isEqualTo(VipDefinition.of(VipAddress.parse("10.0.0.5/24")));
     }
 
     @Test
-    void readsAllThatCanBeSaid() throws Exception {
+    void readsEveryField() throws Exception {
         assertThat(read("""
                         {"addresses": ["10.0.0.5/24", "10.0.1.5/32"],
                          "interface": "eth*",
@@ -96,7 +96,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void aGatewayThatLooksForeignIsTakenWithAWarning() throws Exception {
+    void aGatewayThatLooksForeignIsAcceptedWithAWarning() throws Exception {
         assertThat(read("{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1\"}")
                         .warnings())
                 .isEmpty();
@@ -114,7 +114,7 @@ class DefinitionReaderTest {
 
     /** Agents of 0.1.0 stop at a field that they do not know. */
     @Test
-    void aGatewayNeedsALaterLevelAndIsLeftOutWhereThereIsNone() throws Exception {
+    void aGatewayNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\"}");
         VipDefinition with = read("{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1\"}");
         assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
@@ -125,7 +125,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void portsNeedALaterLevelAndAreLeftOutWhereThereAreNone() throws Exception {
+    void portsNeedALaterLevelAndAreOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\",\"ports\":[]}");
         VipDefinition with = read("{\"address\":\"10.0.0.5/24\",\"ports\":[\"443/TCP\",\"80/TCP\"]}");
         assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
@@ -135,7 +135,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void egressNeedsALaterLevelAndIsLeftOutWhereThereIsNone() throws Exception {
+    void egressNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\"}");
         VipDefinition with =
                 read("{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"10.88.0.2\",\"10.88.1.0/24\"]}}");
@@ -147,7 +147,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void aWeightNeedsALaterLevelAndIsLeftOutWhereThereIsNone() throws Exception {
+    void aWeightNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
         String check = "{\"address\":\"10.0.0.5/24\",\"healthChecks\":[{\"name\":\"db\",\"tcp\":{\"port\":1}%s}]}";
         VipDefinition without = read(check.formatted(""));
         VipDefinition with = read(check.formatted(",\"weight\":-20"));
@@ -164,7 +164,7 @@ class DefinitionReaderTest {
         assertThat(with.checks(true)).as("must pass").isEmpty();
     }
 
-    /** It would run on the holder alone, and each node would seem better than the one that has the VIP. */
+    /** The check would run only on the holder, so every other node would seem better. */
     @Test
     void aCheckOfTheVipItselfHasNoWeight() throws Exception {
         JsonNode body = new JsonMapper()
@@ -188,7 +188,7 @@ class DefinitionReaderTest {
         "FE80::5/64, fe80::5/64",
         "10.0.0.5/24, 10.0.0.5/24"
     })
-    void anAddressHasOneTextHoweverItWasWritten(String written, String stored) throws Exception {
+    void addressesAreNormalized(String written, String stored) throws Exception {
         VipDefinition definition = read("{\"address\":\"" + written + "\"}");
         assertThat(definition).isEqualTo(read("{\"address\":\"" + stored + "\"}"));
         assertThat(DefinitionWriter.write(definition).addresses()).containsExactly(stored);
@@ -219,7 +219,7 @@ class DefinitionReaderTest {
 
     @ParameterizedTest
     @MethodSource("definitions")
-    void whatIsWrittenReadsTheSame(String body) throws Exception {
+    void aDefinitionSurvivesARoundTrip(String body) throws Exception {
         VipDefinition definition = read(body);
         VipSpec written = DefinitionWriter.write(definition);
         assertThat(read(JSON.writeValueAsString(written))).isEqualTo(definition);
@@ -330,7 +330,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":2} | interfaceBySubnet | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0\",\"interfaceBySubnet\":true} | interfaceBySubnet"
                         + " | INVALID_VALUE | not both",
-                // Where it goes.
+                // Placement.
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":[]} | nodeSelector | WRONG_TYPE | must be an object",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":[]}} | nodeSelector.zone | NOT_A_STRING | a string",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"-zone\":\"a\"}} | nodeSelector.-zone | INVALID_VALUE"
@@ -402,7 +402,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\",\"ownerGeneration\":1.5} | ownerGeneration | WRONG_TYPE"
                         + " | whole",
             })
-    void whatIsWrongIsNamedWithItsFieldAndReason(String body, String field, ProblemReason reason, String message)
+    void anErrorNamesItsFieldAndReason(String body, String field, ProblemReason reason, String message)
             throws Exception {
         assertThat(wrong(body)).singleElement().satisfies(problem -> {
             assertThat(problem.field()).isEqualTo(field);
@@ -412,7 +412,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void namesAllThatIsWrong() throws Exception {
+    void reportsAllErrors() throws Exception {
         assertThat(wrong("{\"addresses\":[\"10.0.0.0/24\",1],\"paused\":2,\"lockDelay\":\"x\",\"y\":1}"))
                 .extracting(FieldProblem::field)
                 .containsExactly("y", "addresses[1]", "addresses[0]", "paused", "lockDelay");
@@ -435,7 +435,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void aLongForeignNameIsCutInMessages() throws Exception {
+    void aLongUnknownNameIsTruncatedInMessages() throws Exception {
         assertThat(wrong("{\"address\":\"10.0.0.5/24\",\"" + "x".repeat(1_000) + "\":1}"))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.toString()).hasSizeLessThan(500));

@@ -60,7 +60,7 @@ class MessageCodecTest {
         }
     }
 
-    /** No bit is ignored: with any one flipped, the bytes are refused or are another message, whose bytes they are. */
+    /** No bit is ignored: flipping any bit gives either an invalid message or the encoding of a different one. */
     @ParameterizedTest
     @EnumSource(MessageType.class)
     void givesEveryBitAMeaning(MessageType type) {
@@ -88,7 +88,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void throwsOnlyItsOwnExceptionWhateverTheBytes(long seed) {
+    void throwsOnlyItsOwnExceptionForArbitraryBytes(long seed) {
         RandomGenerator random = random(seed);
         RandomMessages messages = new RandomMessages(random);
         int understood = 0;
@@ -99,7 +99,7 @@ class MessageCodecTest {
         assertThat(understood).as("mutations that got past the first checks").isGreaterThan(250);
     }
 
-    /** As the codec of 0.1.0 wrote them, four of each type: it takes nothing else. */
+    /** Four samples of each type, written by the codec of 0.1.0, which accepts no other encoding. */
     @ParameterizedTest
     @MethodSource("messagesOfRelease010")
     void readsAndWritesWhatRelease010Does(String type, String bytes) throws PacketFormatException {
@@ -117,7 +117,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void writesARenewalAsItAlwaysDid() throws PacketFormatException {
+    void theEncodingOfARenewalIsStable() throws PacketFormatException {
         Message renew = new Message.Renew(
                 CLUSTER,
                 new SessionId(NODE, 3),
@@ -150,7 +150,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void writesKnowledgeAsItAlwaysDid() throws PacketFormatException {
+    void theEncodingOfKnowledgeIsStable() throws PacketFormatException {
         String[] knowledge = {
             "0000000000000007", // about node 7
             "0000000000000064", // applied index 100
@@ -202,7 +202,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void writesTheShortMessagesAsItAlwaysDid() throws PacketFormatException {
+    void theEncodingOfShortMessagesIsStable() throws PacketFormatException {
         String cluster = "00112233445566778899aabbccddeeff";
         String session = "0000000000000007" + "0000000000000003";
         SessionId seven = new SessionId(NODE, 3);
@@ -275,7 +275,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void writesTheFoundingMessagesAsItAlwaysDid() throws PacketFormatException {
+    void theEncodingOfFoundingMessagesIsStable() throws PacketFormatException {
         Message.Ballot low = new Message.Ballot(4, NODE);
         Message.Ballot high = new Message.Ballot(5, new NodeId(8));
         Message.Founder founder = new Message.Founder(NODE, ADDRESS, CLUSTER);
@@ -326,12 +326,12 @@ class MessageCodecTest {
                 "0106" + "00112233445566778899aabbccddeeff" + "0000000000000007" + "0000000000000000" // epoch 0:
                         + "0000000000000002" + "00" + "02"
             })
-    void refusesWhatNoWriterMakes(String hex) {
+    void refusesMalformedMessages(String hex) {
         assertThat(refusal(HexFormat.of().parseHex(hex))).isNotNull();
     }
 
     @Test
-    void saysWhereAValueIsThatRefusesItself() {
+    void reportsThePositionOfAnInvalidValue() {
         byte[] bytes = MessageCodec.encode(new Message.Settle(CLUSTER, VoterSetVersion.FIRST));
         bytes[bytes.length - 1] = 0;
 
@@ -357,7 +357,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void refusesAnInterfaceNameLongerThanTheKernelHas() throws PacketFormatException {
+    void refusesAnInterfaceNameAboveTheKernelsLimit() throws PacketFormatException {
         Message longest = renew(Duration.ZERO, List.of(new Holding(new GrantNumber(1), 1, "interface012345", 1)));
         byte[] bytes = MessageCodec.encode(longest);
         assertThat(MessageCodec.decode(bytes)).isEqualTo(longest);
@@ -373,7 +373,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void writesNothingThatDoesNotFitItsField() {
+    void refusesToWriteAValueThatOverflowsItsField() {
         Duration second = Duration.ofSeconds(1);
         assertThatIllegalArgumentException().isThrownBy(() -> MessageCodec.encode(renew(second.negated(), List.of())));
         assertThatIllegalArgumentException()
@@ -397,7 +397,7 @@ class MessageCodecTest {
         assertThat(MessageCodec.decode(MessageCodec.encode(join))).isEqualTo(join);
     }
 
-    /** Agents that know fewer reasons drop what they do not understand; what was said before still counts. */
+    /** Older agents drop a message with an unknown reason, and the previous report stays valid. */
     @Test
     void refusesAReasonThatALaterReleaseMayGive() throws PacketFormatException {
         Message said = new Message.Abilities(
@@ -416,7 +416,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void cutsALongDetailBetweenCharacters() throws PacketFormatException {
+    void truncatesALongDetailAtACharacterBoundary() throws PacketFormatException {
         String detail = "x".repeat(MessageCodec.MAX_DETAIL_BYTES - 1) + "€ and more";
         Message reply = new Message.JoinReply(NODE, JoinVerdict.REFUSED, Optional.empty(), Optional.empty(), detail);
 

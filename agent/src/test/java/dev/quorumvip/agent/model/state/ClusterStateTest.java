@@ -80,7 +80,7 @@ class ClusterStateTest {
     /** Any proposals in any order, as from leaders with stale views. */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whateverIsProposedTheInvariantsHold(long seed) {
+    void invariantsHoldForArbitraryProposals(long seed) {
         Random random = new Random(seed);
         ClusterState state = new Script().accepts(found(1)).state;
         Map<Long, SessionId> granted = new HashMap<>();

@@ -49,9 +49,9 @@ class MembershipRulesTest {
         members(2).refuses(new Command.AddMember(node(2), "n2", Script.address(9)), RefusalCause.ADDRESS_CHANGED);
     }
 
-    /** Agents that cannot read level 2 would go on with the former name. */
+    /** Agents below level 2 would keep using the old name. */
     @Test
-    void aMemberThatSaysAnotherNameGetsItIfNobodyElseHasIt() {
+    void aMemberIsRenamedIfTheNewNameIsFree() {
         Command renamed = new Command.AddMember(node(2), "b", Script.address(2));
         Script script = members(3).acceptsAgain(renamed).accepts(new Command.RaiseLevel(new FeatureLevel(2)), renamed);
         assertThat(script.state.member(node(2)).orElseThrow().name()).isEqualTo("b");
@@ -82,7 +82,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void removalBeginsOnceAndNotForStrangersOrTheLast() {
+    void removalBeginsOnceAndNotForUnknownNodesOrTheLastMember() {
         Script script = members(2)
                 .refuses(startRemoval(3), RefusalCause.UNKNOWN_MEMBER)
                 .accepts(startRemoval(1))
@@ -123,7 +123,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void votersChangeByNeitherMoreNorLessThanOne() {
+    void votersChangeByExactlyOne() {
         members(4)
                 .refuses(voters(1, 1), RefusalCause.NOT_ONE_CHANGE)
                 .refuses(voters(1, 1, 2, 3), RefusalCause.NOT_ONE_CHANGE)
@@ -186,7 +186,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void labelsFromElsewhereReplaceThoseOfTheOwnConfigurationForGood() {
+    void externalLabelsPermanentlyReplaceConfiguredLabels() {
         TreeMap<String, String> own = new TreeMap<>(Map.of("zone", "a", "disk", "ssd"));
         TreeMap<String, String> given = new TreeMap<>(Map.of("zone", "b"));
         Script script = members(2)
@@ -203,7 +203,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void aNodeThatComesAnewTakesThePlaceOfWhoItWas() {
+    void aNodeWithANewIdentityReplacesItsPredecessor() {
         Command.SucceedMember anew = new Command.SucceedMember(node(7), "n2", address(9), node(2));
         Script script = members(2)
                 .refuses(new Command.AddMember(node(7), "n2", address(9)), RefusalCause.NAME_TAKEN)
@@ -214,7 +214,7 @@ class MembershipRulesTest {
     }
 
     @Test
-    void aNodeThatComesAnewIsLetInWithoutAPredecessorAndRefusedAsAnybodyIs() {
+    void aNewIdentityNeedsNoPredecessorAndGetsTheUsualValidation() {
         members(2)
                 .accepts(new Command.SucceedMember(node(7), "n7", address(7), node(99)))
                 .refuses(new Command.SucceedMember(node(8), "n7", address(8), node(2)), RefusalCause.NAME_TAKEN)
@@ -225,7 +225,7 @@ class MembershipRulesTest {
     private static final MacAddress MAC = MacAddress.parse("02:00:5e:10:00:01");
 
     @Test
-    void aMemberIsDescribedAndDrainedAndStaysSoAcrossSessions() {
+    void aMembersDescriptionAndDrainPersistAcrossSessions() {
         TreeMap<String, String> labels = new TreeMap<>(Map.of("zone", "a"));
         Script script = members(2)
                 .refuses(new Command.DescribeMember(node(3), labels, List.of(MAC)), RefusalCause.UNKNOWN_MEMBER)

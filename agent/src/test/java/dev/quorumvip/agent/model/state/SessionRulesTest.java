@@ -28,12 +28,12 @@ class SessionRulesTest {
     }
 
     @Test
-    void openingTwiceIsOpeningOnce() {
+    void openingIsIdempotent() {
         members(1).accepts(open(1, 5)).acceptsAgain(open(1, 5));
     }
 
     @Test
-    void strangersAndTheRemovedOpenNothing() {
+    void unknownAndRemovedNodesCannotOpenASession() {
         members(2)
                 .refuses(open(3, 1), RefusalCause.UNKNOWN_MEMBER)
                 .accepts(new Command.StartRemoval(node(2)))
@@ -60,7 +60,7 @@ class SessionRulesTest {
     }
 
     @Test
-    void newSessionEndsTheOlderOneAndWhatItHeld() {
+    void newSessionEndsTheOlderOneAndItsAssignments() {
         Script script = members(2)
                 .accepts(open(1, 5), open(2, 1), set("a", "192.0.2.1/24"), set("b", "192.0.2.2/24"))
                 .accepts(assign("a", 1, 5), assign("b", 2, 1), open(1, 6));
@@ -72,7 +72,7 @@ class SessionRulesTest {
     }
 
     @Test
-    void expiryEndsTheSessionAndWhatItHeld() {
+    void expiryEndsTheSessionAndItsAssignments() {
         Script script = members(2)
                 .accepts(open(1, 5), open(2, 1), set("a", "192.0.2.1/24"), set("b", "192.0.2.2/24"))
                 .accepts(assign("a", 1, 5), assign("b", 2, 1), expire(1, 5, 1));
@@ -111,7 +111,7 @@ class SessionRulesTest {
     }
 
     @Test
-    void leavingMemberThatRestartedOpensASessionAndLetsGoOfWhatItHeld() {
+    void leavingMemberThatRestartedOpensASessionAndReleasesItsVips() {
         Script script = members(2)
                 .accepts(open(2, 1), set("a", "192.0.2.1/24"), assign("a", 2, 1))
                 .accepts(new Command.StartRemoval(node(2)), open(2, 2));
@@ -129,7 +129,7 @@ class SessionRulesTest {
     }
 
     @Test
-    void deletedVipGoesWithTheSessionThatHeldIt() {
+    void deletedVipIsRemovedWhenItsHoldersSessionEnds() {
         Script script =
                 members(1).accepts(open(1, 1), set("a", "192.0.2.1/24"), assign("a", 1, 1), new Command.DeleteVip("a"));
         assertThat(script.vip("a").deleted()).isTrue();

@@ -59,7 +59,7 @@ class VipRulesTest {
     }
 
     @Test
-    void addressesThatWereBoundAreNotAskedForHoweverThatBecameKnown() {
+    void addressesKnownToHaveBeenBoundAreNotProbed() {
         Script script = script().accepts(assign("a", 1, 1));
         script.refuses(new Command.RecordClaim("a", new GrantNumber(2)), RefusalCause.NOT_ASSIGNED)
                 .refuses(new Command.RecordClaim("b", new GrantNumber(1)), RefusalCause.NOT_ASSIGNED);
@@ -73,7 +73,7 @@ class VipRulesTest {
     }
 
     @Test
-    void whatIsToLetGoOfItClaimsNothing() {
+    void aRevokedAssignmentClaimsNothing() {
         Script script = script().accepts(assign("a", 1, 1))
                 .accepts(new Command.Revoke("a", new GrantNumber(1), TransitionReason.MOVED))
                 .accepts(new Command.RecordClaim("a", new GrantNumber(1)));
@@ -81,7 +81,7 @@ class VipRulesTest {
     }
 
     @Test
-    void addressesAreAskedForFirstUntilSomebodyHasHadThem() {
+    void addressesAreProbedUntilANodeHasBoundThem() {
         Script script = script().accepts(assign("a", 1, 1));
         assertThat(assignment(script, "a").probeFirst()).isTrue();
         script.accepts(new Command.Release("a", new GrantNumber(1), session(1, 1), TransitionReason.ADDRESS_CONFLICT))
@@ -170,7 +170,7 @@ class VipRulesTest {
     }
 
     @Test
-    void newDefinitionRevokesTheAssignmentAndHoldsForTheNext() {
+    void newDefinitionRevokesTheAssignmentAndAppliesToTheNext() {
         Script script = script().accepts(assign("a", 1, 1), set("a", "192.0.2.9/24"));
 
         assertThat(assignment(script, "a").revoked()).isTrue();
@@ -193,7 +193,7 @@ class VipRulesTest {
     }
 
     @Test
-    void revocationIsNotTakenBackByReturningToTheOldDefinition() {
+    void restoringTheOldDefinitionDoesNotUndoARevocation() {
         Script script = script().accepts(assign("a", 1, 1), set("a", "192.0.2.9/24"), set("a", "192.0.2.1/24"));
         assertThat(assignment(script, "a").revoked()).isTrue();
     }
@@ -207,7 +207,7 @@ class VipRulesTest {
     }
 
     @Test
-    void addressIsInUseUntilItsHolderLetGo() {
+    void addressIsInUseUntilItsHolderReleasesIt() {
         script().accepts(assign("a", 1, 1), set("a", "192.0.2.9/24"))
                 .refuses(set("b", "192.0.2.1/24"), RefusalCause.ADDRESS_IN_USE)
                 .refuses(set("b", "192.0.2.9/24"), RefusalCause.ADDRESS_IN_USE)
@@ -250,7 +250,7 @@ class VipRulesTest {
     }
 
     @Test
-    void timingIsKeptWithTheTransitionThatItIsOf() {
+    void timingIsStoredWithItsTransition() {
         Script script = script().accepts(assign("a", 1, 1));
         assertThat(timingOf(script)).isEmpty();
         script.accepts(timing("a", 1, 7));
@@ -262,7 +262,7 @@ class VipRulesTest {
     }
 
     @Test
-    void timingOfAGrantThatIsOverIsRefused() {
+    void timingOfAnEndedGrantIsRefused() {
         Script script = script().refuses(timing("x", 1, 7), RefusalCause.NOT_ASSIGNED)
                 .refuses(timing("a", 1, 7), RefusalCause.NOT_ASSIGNED)
                 .accepts(assign("a", 1, 1), release("a", 1, 1, 1))
@@ -285,7 +285,7 @@ class VipRulesTest {
     }
 
     @Test
-    void grantNumbersNeverComeTwice() {
+    void grantNumbersAreNeverReused() {
         Script script = script().accepts(set("b", "192.0.2.2/24"), assign("a", 1, 1), assign("b", 2, 1));
         assertThat(assignment(script, "b").grant()).isEqualTo(new GrantNumber(2));
         script.accepts(release("b", 2, 2, 1), delete("b"), set("b", "192.0.2.2/24"), assign("b", 2, 1));
@@ -294,7 +294,7 @@ class VipRulesTest {
     }
 
     @Test
-    void everyDefinitionHasANumberOfItsOwnAndTheSameOneAgainHasNone() {
+    void onlyAChangedDefinitionGetsANewRevision() {
         Script script = script().acceptsAgain(set("a", "192.0.2.1/24"));
         long first = script.vip("a").number().value();
         script.accepts(set("a", "192.0.2.9/24"), set("other", "192.0.2.7/24"));
@@ -304,7 +304,7 @@ class VipRulesTest {
     }
 
     @Test
-    void whatDoesNotConcernTheInterfaceIsChangedUnderTheHolder() {
+    void changesThatDoNotAffectTheInterfaceKeepTheHolder() {
         Script script = script().accepts(assign("a", 1, 1));
         VipDefinition definition = script.vip("a").definition();
         script.accepts(new Command.SetVip("a", definition.paused(true)));
@@ -315,7 +315,7 @@ class VipRulesTest {
     }
 
     @Test
-    void anAddressInTwoVipsIsRefusedWhicheverOfTheirsItIs() {
+    void anyAddressSharedByTwoVipsIsRefused() {
         VipDefinition two = VipDefinition.of(VipAddress.parse("192.0.2.40/24"), VipAddress.parse("192.0.2.1/32"));
         script().refuses(new Command.SetVip("two", two), RefusalCause.ADDRESS_IN_USE)
                 .accepts(set("a", "192.0.2.9/24"), new Command.SetVip("two", two))
@@ -323,7 +323,7 @@ class VipRulesTest {
     }
 
     @Test
-    void aVipCanBeAskedToGoWhereItMay() {
+    void aVipCanBeMovedToAnAllowedNode() {
         Script script = script().refuses(new Command.MoveVip("none", node(1)), RefusalCause.UNKNOWN_VIP)
                 .refuses(new Command.MoveVip("a", node(9)), RefusalCause.UNKNOWN_MEMBER)
                 .accepts(new Command.DrainMember(node(2), true))
@@ -359,7 +359,7 @@ class VipRulesTest {
     }
 
     @Test
-    void spreadingIsWantedUntilSomebodySaysThatItIsDone() {
+    void aRebalanceStaysRequestedUntilItIsMarkedDone() {
         Script script = script().accepts(new Command.Rebalance(3));
         assertThat(script.state.rebalancing()).isEqualTo(3);
         script.accepts(new Command.Rebalance(0));
@@ -367,7 +367,7 @@ class VipRulesTest {
     }
 
     @Test
-    void thePolicyOutlivesWhatSomebodyAsksForOnce() {
+    void thePolicyOutlivesAOneTimeRequest() {
         Script script = script().accepts(new Command.KeepEven(2)).accepts(new Command.Rebalance(5));
         script.accepts(new Command.Rebalance(0));
         assertThat(script.state.keptEven()).isEqualTo(2);

@@ -131,7 +131,7 @@ class UdpDatagramPortTest {
     }
 
     @Test
-    void sealsAMessageToManyOnceAndSendsEachOneCopy() throws InterruptedException {
+    void encryptsAMessageOnceAndSendsEachRecipientOneCopy() throws InterruptedException {
         near.sendToAll(List.of(farAddress, nearAddress, farAddress), message(1));
 
         Opened first = new Opened(NEAR, 1, 1, message(1));
@@ -141,7 +141,7 @@ class UdpDatagramPortTest {
     }
 
     @Test
-    void sealsAMessageToManyWithTheSecretOfEach() throws IOException, InterruptedException {
+    void encryptsAMessageWithEachRecipientsSecret() throws IOException, InterruptedException {
         ClusterAddress otherAddress = loopback();
         Seen otherSeen = new Seen();
         UdpDatagramPort other = port(otherAddress, new NodeId(3), OTHER_KEYS, otherSeen, otherSeen);

@@ -149,7 +149,7 @@ class RestServerTest {
     }
 
     @Test
-    void statusSurvivesTheWire() throws Exception {
+    void statusSurvivesARoundTrip() throws Exception {
         accepted(server.put("/vip", "{\"vip\":\"1.2.3.5/24\"}"));
 
         String body = server.get("/v1/status").body();

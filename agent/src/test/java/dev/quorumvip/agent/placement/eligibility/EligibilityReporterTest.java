@@ -37,7 +37,7 @@ class EligibilityReporterTest {
     private final List<Map<String, List<HealthCheck>>> watched = new ArrayList<>();
     private final List<Said> said = new ArrayList<>();
 
-    /** The interfaces of this node, or what VIPs find some by. */
+    /** This node's interfaces, and the selectors by which VIPs find one. */
     private final Set<String> there = new HashSet<>();
 
     private int looks;
@@ -63,7 +63,7 @@ class EligibilityReporterTest {
     private record Said(long sequence, long upTo, List<Inability> inabilities) {}
 
     @Test
-    void saysNothingWhereNoVipHasChecks() {
+    void reportsNothingIfNoVipHasChecks() {
         learn(3, "web", 3, PLAIN);
         pass(Duration.ofSeconds(3));
         assertThat(said).isEmpty();
@@ -72,7 +72,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void cannotServeAVipUntilItsChecksHaveSaidThatItCan() {
+    void cannotServeAVipUntilItsChecksPass() {
         learn(3, "web", 2, CHECKED);
         assertThat(watched).containsExactly(Map.of("web", List.of(CHECK)));
         assertThat(last()).isEqualTo(new Said(1, 3, List.of(inability(2, InabilityReason.UNCHECKED))));
@@ -83,7 +83,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void canServeAVipWhoseFailingCheckHasAWeightButLessWell() {
+    void aFailingWeightedCheckOnlyLowersThePriority() {
         HealthCheck weighted = new TcpCheck(
                 "cache",
                 "127.0.0.1",
@@ -104,7 +104,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void keepsWhatItKnowsWhenAnotherVipComesAndForgetsWhatIsGone() {
+    void keepsResultsWhenAVipIsAddedAndForgetsDeletedVips() {
         learn(1, "web", 1, CHECKED);
         run(() -> reporter.healthChanged("web", VipHealth.PASSING));
         TreeMap<String, Defined> both = new TreeMap<>();
@@ -123,7 +123,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void mayNotHaveAVipThatNeedsAnotherTiming() {
+    void cannotServeAVipThatNeedsAnotherTiming() {
         learn(3, "web", 2, PLAIN.needing(NamedTiming.FAST));
         assertThat(last().inabilities()).containsExactly(inability(2, InabilityReason.OTHER_TIMING));
         assertThat(watched).isEmpty();
@@ -135,13 +135,13 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void saysThatItCouldServeAVipThatNeedsItsTiming() {
+    void canServeAVipThatNeedsItsTiming() {
         learn(3, "web", 2, PLAIN.needing(NamedTiming.BALANCED));
         assertThat(last()).isEqualTo(new Said(1, 3, List.of()));
     }
 
     @Test
-    void cannotServeAVipWhoseInterfaceIsNotThereUntilItIs() {
+    void cannotServeAVipUntilItsInterfaceExists() {
         learn(3, "web", 2, PLAIN.on(InterfaceChoice.of("vlan7")));
         assertThat(last()).isEqualTo(new Said(1, 3, List.of(inability(2, InabilityReason.NO_INTERFACE))));
         there.add("vlan7");
@@ -158,7 +158,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void seesWithinASecondWhatNobodyToldOf() {
+    void detectsAnUnreportedChangeWithinASecond() {
         learn(3, "web", 2, PLAIN.on(InterfaceChoice.of("eth*")));
         there.add("eth*");
         pass(Duration.ofSeconds(1));
@@ -166,7 +166,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void aMissingInterfaceGoesBeforeWhatChecksSay() {
+    void aMissingInterfaceTakesPrecedenceOverCheckResults() {
         there.add("eth1");
         learn(3, "web", 2, CHECKED.on(InterfaceChoice.of("eth1")));
         run(() -> reporter.healthChanged("web", VipHealth.PASSING));
@@ -183,7 +183,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void asksForNoInterfaceWhereNoVipNamesOne() {
+    void looksUpNoInterfaceIfNoVipNamesOne() {
         learn(3, "web", 2, CHECKED);
         run(reporter::interfacesChanged);
         pass(Duration.ofSeconds(3));
@@ -196,9 +196,9 @@ class EligibilityReporterTest {
         assertThat(said).as("no VIP of which there is anything to say").hasSize(before);
     }
 
-    /** The application listens on the VIP alone: from elsewhere the holder would answer, or nobody. */
+    /** The application listens only on the VIP, so a check from another node would reach the holder or nothing. */
     @Test
-    void aCheckOfTheVipsOwnAddressCountsOnItsHolderAlone() {
+    void aCheckOfTheVipsOwnAddressCountsOnlyOnItsHolder() {
         HealthCheck own = new TcpCheck("vip", "192.0.2.50", 5432, CheckTiming.DEFAULT);
         learn(3, "web", 2, PLAIN.checked(List.of(CHECK, own), NoneHealthyPolicy.RELEASE));
         assertThat(watched).containsExactly(Map.of("web", List.of(CHECK)));
@@ -215,7 +215,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void whoHasNoOtherCheckCouldServeItUntilItIsTheHolder() {
+    void withoutOtherChecksANodeIsEligibleUntilItHoldsTheVip() {
         HealthCheck own = new TcpCheck("vip", "192.0.2.50", 5432, CheckTiming.DEFAULT);
         learn(3, "web", 2, PLAIN.checked(List.of(own), NoneHealthyPolicy.RELEASE));
         assertThat(watched).isEmpty();
@@ -240,7 +240,7 @@ class EligibilityReporterTest {
     }
 
     @Test
-    void whatIsKnownAlreadyChangesNothing() {
+    void aRepeatedUpdateChangesNothing() {
         learn(1, "web", 1, CHECKED);
         learn(1, "web", 1, CHECKED);
         run(() -> reporter.healthChanged("web", VipHealth.PASSING));

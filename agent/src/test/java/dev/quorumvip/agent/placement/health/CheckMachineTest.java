@@ -22,13 +22,13 @@ class CheckMachineTest {
         "3, 2, +-+-+-,        UUUUUU",
         "3, 2, +--+-++,       UUUUUUP",
         "3, 2, -+--+---,      UUUUUUUF",
-        // Passing: fewer failures than the threshold change nothing, and a success forgets them.
+        // Passing: fewer failures than the threshold change nothing, and a success resets the count.
         "3, 2, ++--+--+--+,   UPPPPPPPPPP",
         "3, 2, ++---,         UPPPF",
         "3, 2, ++--+---,      UPPPPPPF",
-        // Once, however long it goes on.
+        // The state changes only once, however long the failures continue.
         "3, 2, ++--------,    UPPPFFFFFF",
-        // Failing: the same the other way round.
+        // Failing: the same rules apply in reverse.
         "3, 2, ---+-+-++,     UUFFFFFFP",
         "3, 2, ---++++,       UUFFPPP",
         "3, 2, ---++---,      UUFFPPPF",

@@ -253,7 +253,7 @@ class CheckSchedulerTest {
         bench.finish(bench.underWay.getFirst(), GOOD);
         assertThat(bench.underWay).hasSize(2);
 
-        // Two runs are late, and so let the last two start that wait.
+        // Two runs time out, so the last two waiting runs start.
         bench.advance(millis(520));
         assertThat(bench.begun.keySet()).containsExactlyInAnyOrderElementsOf(scripts);
         assertThat(bench.underWay).hasSize(4);
@@ -288,7 +288,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void changedCheckStartsAnewAndRemovedOneStops() {
+    void changedCheckRestartsAndRemovedOneStops() {
         passing();
         HealthCheck changed = TestChecks.tcp("primary", new CheckTiming(SECOND, SECOND, 3, 2, Duration.ZERO));
         bench.update(Map.of("db", List.of(changed)));
@@ -353,7 +353,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void reportsWhatIsKnown() {
+    void reportsTheCurrentResults() {
         passing();
         bench.answers.put(check, BAD);
         bench.advance(SECOND);

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A node gets instructions how to get into a cluster. */
+/** A node receives instructions to found or join a cluster. */
 class InstructionHandlerTest {
     private static final ClusterAddress A = ClusterAddress.parse("192.0.2.1:8800");
     private static final ClusterAddress B = ClusterAddress.parse("192.0.2.2:8800");
@@ -53,7 +53,7 @@ class InstructionHandlerTest {
     }
 
     @Test
-    void isFollowedAndAnsweredOnceItIsOnDisk() {
+    void anInstructionIsFollowedAndAnsweredOnceItIsOnDisk() {
         CompletableFuture<Optional<Denial>> answer = handler().instruct(FOUND, OUTSIDE);
         assertThat(disk.instructions()).containsExactly(FOUND);
         assertThat(answer).isNotDone();
@@ -90,7 +90,7 @@ class InstructionHandlerTest {
     }
 
     @Test
-    void addsMoreMembersToAsk() {
+    void addsMoreContacts() {
         disk.writeAtOnce();
         InstructionHandler handler = handler();
         handler.instruct(JOIN, OUTSIDE).join();

@@ -72,7 +72,7 @@ class LeaseVoterTest {
 
     /** Two agents with one data directory: the running one keeps its session. */
     @Test
-    void objectsToANewSessionOfANodeThatGoesOnRenewingItsOwn() {
+    void objectsToANewSessionWhileTheOldOneIsStillRenewed() {
         ScriptedConsensus log = new ScriptedConsensus();
         Sample.found(log);
         log.append(new Command.OpenSession(S1));
@@ -167,14 +167,14 @@ class LeaseVoterTest {
     }
 
     @Test
-    void refusesAPromiseThatIsTooLongAndSaysSo() {
+    void refusesATooLongPromiseWithAReason() {
         renew(S1, VoterTable.LONGEST_PROMISE.plusNanos(1));
         assertThat(replies).containsExactly(new Message.Refusal(CLUSTER, S1, 1, RefusalReason.PROMISE_TOO_LONG, KNOWN));
         assertThat(counted).containsExactly(RefusalReason.PROMISE_TOO_LONG);
     }
 
     @Test
-    void saysSettledOnlyOnceThePromiseIsOnDisk() {
+    void reportsSettledOnlyOnceThePromiseIsOnDisk() {
         voter.settle(new Message.Settle(CLUSTER, V1), replies::add);
         assertThat(replies).isEmpty();
         assertThat(journal.promised().getLast().lowestVersion()).isEqualTo(V1.next());
@@ -186,7 +186,7 @@ class LeaseVoterTest {
     }
 
     @Test
-    void doesNotSaySettledWhileAnAckUnderTheOldVersionIsGood() {
+    void doesNotReportSettledWhileAnAckUnderTheOldVersionIsValid() {
         renew(S1, PROMISE);
         journal.confirm();
         replies.clear();

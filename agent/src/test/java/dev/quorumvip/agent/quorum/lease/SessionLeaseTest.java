@@ -99,7 +99,7 @@ class SessionLeaseTest {
     }
 
     @Test
-    void forgetsRoundsThatCannotHelpAnyMore() {
+    void forgetsObsoleteRounds() {
         long old = lease.beginRound(1_000);
         lease.beginRound(1_000 + L);
         lease.acknowledged(A, old, V1);

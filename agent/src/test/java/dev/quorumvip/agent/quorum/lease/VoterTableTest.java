@@ -39,7 +39,7 @@ class VoterTableTest {
     }
 
     @Test
-    void retiringASetTellsWhenItsLastAckExpiresAlsoAfterARestart() {
+    void retiringASetReportsWhenItsLastAckExpiresEvenAfterARestart() {
         table.renew(S1, V1, P, 1_000);
         table.renew(S2, V2, P, 2_000);
         assertThat(table.retire(V1, 3_000)).isEqualTo(Duration.ofNanos(PROMISED - 2_000));
@@ -51,7 +51,7 @@ class VoterTableTest {
     }
 
     @Test
-    void doesNotSayAfterARestartThatItClosedASessionToWhichItsPromiseMayStillHold() {
+    void confirmsNoCloseAfterARestartWhileItsPromiseMayStillHold() {
         table.renew(S1, V1, P, 1_000);
         table.close(S1, false, 1_000 + PROMISED - 1_000);
         VoterTable restarted = new VoterTable(table.record(), 1_000 + PROMISED - 500);
@@ -67,7 +67,7 @@ class VoterTableTest {
     }
 
     @Test
-    void writesACloseDownBeforeItIsAnswered() {
+    void persistsACloseBeforeAnswering() {
         VoterTable.CloseAnswer answer = table.close(S1, false, 0);
         assertThat(answer.persist()).isTrue();
         assertThat(table.record().closedThrough()).containsEntry(S1.node(), 1L);
@@ -91,7 +91,7 @@ class VoterTableTest {
     }
 
     @Test
-    void closesNothingAfterARestartUntilWhatItMayHavePromisedHasRunOut() {
+    void closesNothingAfterARestartUntilAllPossiblePromisesHaveExpired() {
         table.renew(S1, V1, P, 1_000);
         VoterTable restarted = new VoterTable(table.record(), 2_000);
         assertThat(restarted.close(S1, false, 2_000 + PROMISED - 1).verdict()).isEqualTo(CloseVerdict.QUARANTINED);
@@ -99,7 +99,7 @@ class VoterTableTest {
     }
 
     @Test
-    void writesDownALongerPromiseBeforeTheAckThatGivesIt() {
+    void persistsALongerPromiseBeforeAcknowledging() {
         assertThat(table.renew(S1, V1, P, 0).persist()).isTrue();
         table.written(table.record());
         assertThat(table.renew(S1, V1, P, 1).persist()).isFalse();
@@ -108,7 +108,7 @@ class VoterTableTest {
     }
 
     @Test
-    void letsNoAckOvertakeTheWritingOfThePromiseItRestsOn() {
+    void sendsNoAckBeforeItsPromiseIsPersisted() {
         PromisedRecord onDisk = table.record();
         assertThat(table.renew(S1, V1, P, 0).persist()).isTrue();
         assertThat(table.renew(S1, V1, P, 1).persist())
@@ -122,7 +122,7 @@ class VoterTableTest {
     }
 
     @Test
-    void refusesPromisesLongerThanAnyVoterGives() {
+    void refusesPromisesAboveTheMaximum() {
         assertThat(table.renew(S1, V1, VoterTable.LONGEST_PROMISE.plusNanos(1), 0)
                         .refusal())
                 .contains(RefusalReason.PROMISE_TOO_LONG);
@@ -144,7 +144,7 @@ class VoterTableTest {
     }
 
     @Test
-    void settlesOnlyWhenEveryAckOfThatVersionHasRunOut() {
+    void settlesOnlyWhenEveryAckOfThatVersionHasExpired() {
         table.renew(S1, V1, P, 1_000);
         assertThat(table.settle(V1, 1_001).settled()).isFalse();
         assertThat(table.settle(V1, 1_000 + PROMISED - 1).settled()).isFalse();

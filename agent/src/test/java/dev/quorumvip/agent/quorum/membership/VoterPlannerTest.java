@@ -54,7 +54,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void growsToFiveAndToSevenWhereItMay() {
+    void growsToFiveAndToSevenIfAllowed() {
         assertThat(next(state(9, 5), nodes(1, 2, 3, 4, 5, 6, 7, 8, 9), nodes())).isEmpty();
         assertThat(next(state(9, 5), nodes(1, 2, 3, 4, 5, 6, 7, 8, 9), nodes(), atMost(7)))
                 .contains(new Change.Add(new NodeId(6)));
@@ -63,14 +63,14 @@ class VoterPlannerTest {
     }
 
     @Test
-    void growsNoFurtherThanItMay() {
+    void doesNotGrowBeyondTheMaximum() {
         assertThat(next(state(5, 3), nodes(1, 2, 3, 4, 5), nodes(), atMost(3))).isEmpty();
         assertThat(next(state(5, 1), nodes(1, 2, 3, 4, 5), nodes(), atMost(3))).contains(new Change.Add(new NodeId(2)));
         assertThat(next(state(2, 1), nodes(1, 2), nodes(), atMost(1))).isEmpty();
     }
 
     @Test
-    void shrinksToWhatItMayHaveOneAfterTheOther() {
+    void shrinksToTheMaximumOneVoterAtATime() {
         assertThat(next(state(5, 5), nodes(1, 2, 3, 4, 5), nodes(), atMost(3)))
                 .contains(new Change.Remove(new NodeId(5)));
         assertThat(next(state(5, 4), nodes(1, 2, 3, 4, 5), nodes(), atMost(3)))
@@ -84,14 +84,14 @@ class VoterPlannerTest {
     }
 
     @Test
-    void aLostVoterIsReplacedBySpareFirstAlsoWhereNoMoreMayVote() {
+    void addsASpareBeforeRemovingALostVoterEvenAtTheMaximum() {
         assertThat(next(state(4, 3), nodes(1, 2, 4), nodes(3), atMost(3))).contains(new Change.Add(new NodeId(4)));
         assertThat(next(state(4, 4), nodes(1, 2, 4), nodes(3), atMost(3))).contains(new Change.Remove(new NodeId(3)));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 8, 9, -1})
-    void anEvenNumberOfVotersOrMoreThanSevenIsNoRule(int most) {
+    void refusesAnEvenMaximumOrOneAboveSeven(int most) {
         assertThatIllegalArgumentException().isThrownBy(() -> new VoterRules(most, "zone", false));
     }
 
@@ -114,7 +114,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void membersWithoutAZoneAreInOneTogether() {
+    void membersWithoutAZoneCountAsOneZone() {
         ClusterState state = zoned(state(5, 3), "", "", "a", "", "a");
         assertThat(next(state, nodes(1, 2, 3, 4, 5), nodes())).contains(new Change.Add(new NodeId(5)));
         assertThat(VoterPlanner.next(
@@ -128,7 +128,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void removesOneTooManyFromTheZoneWithTheMost() {
+    void removesAnExcessVoterFromTheZoneWithTheMost() {
         ClusterState state = zoned(state(4, 4), "b", "a", "a", "c");
         assertThat(next(state, nodes(1, 2, 3, 4), nodes())).contains(new Change.Remove(new NodeId(3)));
     }
@@ -200,7 +200,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void votesMoveFromWorkersToTheControlPlaneOnceOneOfItsMembersLives() {
+    void votesMoveFromWorkersToTheControlPlaneOnceItHasALiveMember() {
         ClusterState state = state(4, 3)
                 .apply(new Command.LabelMember(
                         new NodeId(4), new TreeMap<>(Map.of(MemberLabels.CONTROL_PLANE, "true"))))
@@ -219,7 +219,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void whateverIsDrainedTheVotersAreNoFewerUntilItStopsAndThenTheOthersAreAMajority() {
+    void drainingKeepsTheVoterCountAndStoppingThenLeavesAMajority() {
         for (int members = 2; members <= 6; members++) {
             Set<NodeId> all = nodes(LongStream.rangeClosed(1, members).toArray());
             for (int voters = 1; voters <= Math.min(members, 5); voters++) {
@@ -323,13 +323,13 @@ class VoterPlannerTest {
     }
 
     @Test
-    void replacesALostVoterBySpareFirst() {
+    void addsASpareBeforeRemovingALostVoter() {
         assertThat(next(state(4, 3), nodes(1, 2, 4), nodes(3))).contains(new Change.Add(new NodeId(4)));
         assertThat(next(state(4, 4), nodes(1, 2, 4), nodes(3))).contains(new Change.Remove(new NodeId(3)));
     }
 
     @Test
-    void removesWhoIsDeadForGoodBeforeANewcomerIsAdded() {
+    void removesAPermanentlyDeadVoterBeforeAddingANewOne() {
         ClusterState wiped =
                 state(4, 3).apply(new Command.StartRemoval(new NodeId(3))).state();
         assertThat(next(wiped, nodes(1, 2, 4), nodes())).contains(new Change.Remove(new NodeId(3)));
@@ -344,7 +344,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void whoIsDeadForGoodLeavesTheRaftGroupBeforeANewcomerJoinsIt() {
+    void aPermanentlyDeadPeerLeavesTheRaftGroupBeforeANewOneJoins() {
         ClusterState wiped = state(4, 2);
         ClusterState leaving =
                 wiped.apply(new Command.StartRemoval(new NodeId(3))).state();
@@ -358,7 +358,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void doesNothingThatTheLivingCouldNotDecide() {
+    void plansNoChangeWithoutALiveMajority() {
         assertThat(next(state(5, 3), nodes(1, 4), nodes(2, 3))).isEmpty();
     }
 
@@ -406,7 +406,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void keepsWhatWasMadeReadyForTheNextChangeWhileTheFormerSettles() {
+    void keepsThePeerForTheNextChangeWhileThePreviousOneSettles() {
         ClusterState one = state(3, 1);
         ClusterState settling = one.apply(new Command.ChangeVoters(
                         ReconfigurationEpoch.NONE,
@@ -472,7 +472,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void leadershipGoesToANewcomerOnlyWhereItMustGo() {
+    void leadershipGoesToANewcomerOnlyIfNecessary() {
         SortedMap<NodeId, RaftMember> raft = raft(1, 2, 3);
         ReconfigurationEpoch epoch = new ReconfigurationEpoch(1, 1);
         Successors two = new Successors(nodes(2, 3), nodes(2));
@@ -491,7 +491,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void aHolderThatSuspectsItsLinkHandsOverToAnyHeir() {
+    void aHolderThatSuspectsItsLinkHandsOverToAnySuccessor() {
         assertThat(stepWithLossyLinks(holding(), nodes(1, 2))).contains(new Step.TransferLeadership(new NodeId(2)));
         assertThat(stepWithLossyLinks(holding(), nodes(1))).as("no heir").isEmpty();
         assertThat(stepWithLossyLinks(state(3, 3), nodes(1, 2)))
@@ -516,7 +516,7 @@ class VoterPlannerTest {
         assertThat(stepWithLossyLinks(settled, nodes(2))).contains(new Step.TransferLeadership(new NodeId(2)));
     }
 
-    /** All heirs are second choice. */
+    /** All successors are second choice. */
     private static Optional<Step> stepWithLossyLinks(ClusterState state, Set<NodeId> heirs) {
         return MembershipPlanner.next(new MembershipPlanner.View(
                 state,
@@ -561,7 +561,7 @@ class VoterPlannerTest {
     }
 
     @Test
-    void dropsALeavingMemberWhenNothingTiesItAnyMore() {
+    void dropsALeavingMemberOnceItHasNoRoleLeft() {
         ClusterState leaving =
                 state(4, 3).apply(new Command.StartRemoval(new NodeId(4))).state();
         assertThat(step(leaving, raft(1, 2, 3), nodes(1, 2, 3)))

@@ -43,7 +43,7 @@ class NodeTableTest {
     private final NodeTable peers = new NodeTable(SPAN);
 
     @Test
-    void knowsNobodyItHasNotHeard() {
+    void knowsOnlyNodesThatItHasHeardFrom() {
         assertThat(peers.of(A)).isEmpty();
         assertThat(peers.heardWithin(A, SPAN, 0)).isFalse();
         assertThat(peers.live(SPAN, 0)).isEmpty();
@@ -61,7 +61,7 @@ class NodeTableTest {
         assertThat(peers.eligible(SPAN, 1_101)).isEmpty();
     }
 
-    /** As one with the profile {@code conservative} does, whose leader has {@code fast}. */
+    /** Such as a node with the profile {@code conservative} under a leader with {@code fast}. */
     @Test
     void countsANodeThatRenewsRarelyAsAliveBetweenItsRenewals() {
         long each = 400;
@@ -101,7 +101,7 @@ class NodeTableTest {
     }
 
     @Test
-    void tellsTheEligibleFromTheMerelyLiving() {
+    void distinguishesEligibleFromMerelyLiveNodes() {
         peers.heard(renewal(A, 1, true), address(A), 0);
         peers.heard(renewal(B, 1, false), address(B), 0);
         assertThat(peers.live(SPAN, 0)).containsOnlyKeys(A, B);
@@ -109,7 +109,7 @@ class NodeTableTest {
     }
 
     @Test
-    void believesTheLastWord() {
+    void usesTheLatestReport() {
         Holding web = new Holding(new GrantNumber(1), 0x02_00_00_00_00_01L, "eth0", 5);
         peers.heard(renewal(A, 1, true, web), address(A), 0);
         assertThat(peers.of(A).orElseThrow().holding(web.grant())).contains(web);
@@ -157,7 +157,9 @@ class NodeTableTest {
         assertThat(heldByA()).isEqualTo(all);
     }
 
-    /** Whichever page comes next, what stays is never missing, and all is right after each page came once. */
+    /**
+     * In any page order, retained holdings are never missing, and the result is correct once every page has arrived.
+     */
     private void changes(List<Holding> before, List<Holding> after) {
         List<Holding> staying = before.stream().filter(after::contains).toList();
         for (long changesAt = 4; changesAt < 8; changesAt++) {

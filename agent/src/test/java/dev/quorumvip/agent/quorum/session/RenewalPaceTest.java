@@ -36,7 +36,7 @@ class RenewalPaceTest {
     }
 
     @Test
-    void waitsLongerAfterAllHaveAnsweredAtOnce() {
+    void waitsLongerAfterAllHaveAnsweredPromptly() {
         bench.run(pace::renew);
         pass(5);
         bench.run(() -> pace.answered(true));
@@ -74,7 +74,7 @@ class RenewalPaceTest {
     }
 
     @Test
-    void isCalmOnlyWithTheLeaderAndAfterAnswersAtOnce() {
+    void isCalmOnlyWithTheLeaderAndAfterPromptAnswers() {
         bench.run(pace::renew);
         bench.run(() -> pace.answered(false));
         pass(140);

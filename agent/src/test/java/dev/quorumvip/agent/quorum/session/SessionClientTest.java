@@ -199,9 +199,9 @@ class SessionClientTest {
                 .isEqualTo(sentAt + SessionBench.LEASE.toNanos());
     }
 
-    /** Otherwise the node would take off all VIPs for a lease that the ack in its hands extends. */
+    /** Otherwise the node would remove all VIPs although this ack extends its lease. */
     @Test
-    void extendsTheLeaseBeforeItActsOnTheNewsInTheAck() {
+    void extendsTheLeaseBeforeApplyingTheUpdatesInTheAck() {
         bench.openAndConfirm();
         bench.tick();
         bench.told.clear();
@@ -211,7 +211,7 @@ class SessionClientTest {
     }
 
     @Test
-    void bindsNothingForAnAckThatTellsOfTheSessionsEnd() {
+    void bindsNothingForAnAckThatReportsTheSessionsEnd() {
         bench.openAndConfirm();
         bench.tick();
         bench.told.clear();
@@ -373,7 +373,7 @@ class SessionClientTest {
     }
 
     @Test
-    void stopsForGoodWhenItWasRemoved() {
+    void stopsPermanentlyWhenItWasRemoved() {
         bench.openAndConfirm();
         bench.told.clear();
         bench.learn(new Knowledge(A, 70, Optional.empty(), VOTERS, MemberState.REMOVED, 0, List.of()));
@@ -421,7 +421,7 @@ class SessionClientTest {
     }
 
     @Test
-    void stopsForGoodWhenTheLogRefusesItAsRemoved() {
+    void stopsPermanentlyWhenTheLogRefusesItAsRemoved() {
         bench.tick();
         bench.disk();
         bench.log.takeProposed();

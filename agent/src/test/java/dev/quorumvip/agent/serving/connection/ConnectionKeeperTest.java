@@ -177,7 +177,7 @@ class ConnectionKeeperTest {
     }
 
     @Test
-    void aRestartedAgentClosesWhatItsFormerRunHasLeft() {
+    void aRestartedAgentClosesTheConnectionsOfItsPreviousRun() {
         node(3).take();
         List<Connection> open = node(3).accept(3);
         SimulatedConnectionTable kernel = node(3).kernel;

@@ -21,10 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/**
- * When an address is put on, prolonged and taken off. What the interfaces do to it is in {@link
- * AddressKeeperNetworkTest}.
- */
+/** Tests when an address is bound, extended and removed. {@link AddressKeeperNetworkTest} covers interface changes. */
 class AddressKeeperTest {
     private static final AssignedVip WEB = HolderBench.vip("web", 1, "192.0.2.10/24");
     private static final AssignedVip DB = HolderBench.vip("db", 2, "192.0.2.11/24");
@@ -34,7 +31,7 @@ class AddressKeeperTest {
     private final HolderBench bench = new HolderBench();
 
     @Test
-    void bindsAndAnnouncesWhatIsAssignedUnderAGoodLease() {
+    void bindsAndAnnouncesAssignedVipsUnderAValidLease() {
         assertThat(keep(bench.confirm(), WEB)).isFalse();
         assertThat(bench.addresses.takeDone()).containsExactly("bind 192.0.2.10/32 for 1s on 3");
         assertThat(bench.ports.takeSent()).hasSize(2);
@@ -47,7 +44,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void tellsWhenAnAddressIsBoundAndWhenItIsAnnounced() {
+    void reportsWhenAnAddressIsBoundAndWhenItIsAnnounced() {
         keep(bench.confirm(), WEB);
         assertThat(bench.served).containsExactly("bound web", "announced web");
         keep(bench.confirm(), WEB);
@@ -58,14 +55,14 @@ class AddressKeeperTest {
     }
 
     @Test
-    void tellsNothingOfAnAddressThatCouldNotBeBound() {
+    void doesNotReportAnAddressAsBoundAfterAFailure() {
         bench.gates.breakDown(new IOException("no more"));
         keep(bench.confirm(), WEB);
         assertThat(bench.served).isEmpty();
     }
 
     @Test
-    void bindsAVersion6AddressAsASingleOneToo() {
+    void bindsAnIpv6AddressAsAHostAddressToo() {
         keep(bench.confirm(), WEB6);
         assertThat(bench.addresses.ours()).containsExactly("2001:db8:0:0:0:0:0:10/128");
     }
@@ -152,7 +149,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void doesNotExtendOnTheStrengthOfAnOldRound() {
+    void doesNotExtendBasedOnAnOldRound() {
         keep(bench.confirm(), WEB);
         bench.clock.advance(EXTEND_EVERY);
         bench.addresses.takeDone();
@@ -176,7 +173,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void anExtensionThatRevivedWhatHadRunOutIsUndone() {
+    void undoesAnExtensionThatRevivedAnExpiredAddress() {
         keep(bench.confirm(), WEB);
         bench.clock.advance(EXTEND_EVERY);
         bench.confirm();
@@ -186,7 +183,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void letsGoAtTheDeadline() {
+    void removesAddressesAtTheDeadline() {
         keep(bench.confirm(), WEB, DB);
         bench.clock.advance(LEASE.minus(INSTANT));
         keep(bench, WEB, DB);
@@ -209,14 +206,14 @@ class AddressKeeperTest {
     }
 
     @Test
-    void letsGoWhatIsAssignedNoLonger() {
+    void removesVipsThatAreNoLongerAssigned() {
         keep(bench.confirm(), WEB, DB);
         keep(bench, DB);
         assertThat(bench.addresses.ours()).containsExactly("192.0.2.11/32");
     }
 
     @Test
-    void takesAnAddressOffBeforeItBindsItUnderANewGrant() {
+    void removesAnAddressBeforeBindingItUnderANewGrant() {
         keep(bench.confirm(), WEB);
         bench.addresses.takeDone();
         keep(bench, HolderBench.vip("web", 9, "192.0.2.10/24"));
@@ -225,7 +222,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void letsGoOfOneGrantAndOnlyOfThat() {
+    void releasesOnlyTheGivenGrant() {
         keep(bench.confirm(), WEB, DB);
         bench.keeper.letGo(List.of(WEB.grant()), "a test");
         bench.keeper.letGo(List.of(new GrantNumber(77)), "never held");
@@ -235,7 +232,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void givesBackWhatCannotBeBound() {
+    void releasesAVipThatCannotBeBound() {
         bench.addresses.fail(Call.BIND);
         bench.addresses.addStrange(HolderBench.ETH0, WEB.addresses().getFirst().ip(), 32);
         assertThat(keep(bench.confirm(), WEB))
@@ -250,7 +247,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void givesBackWhatCannotBeExtended() {
+    void releasesAVipThatCannotBeExtended() {
         keep(bench.confirm(), WEB);
         bench.clock.advance(EXTEND_EVERY);
         bench.takeTold();
@@ -261,7 +258,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void reportsAnAddressThatCannotBeTakenOffAndGoesOnWithTheOthers() {
+    void reportsAnAddressThatCannotBeRemovedAndContinues() {
         keep(bench.confirm(), WEB, DB);
         bench.takeTold();
         bench.addresses.fail(Call.UNBIND);
@@ -271,7 +268,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void beginsANewBurstForAllThatIsHeldWhenAskedTo() {
+    void announcesAllHeldVipsAgainOnRequest() {
         keep(bench.confirm(), WEB, DB);
         bench.ports.takeSent();
         bench.keeper.announceAgain();
@@ -294,7 +291,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void opensTheGateBeforeItBindsAndClosesItBeforeItTriesToTakeTheAddressOff() {
+    void opensTheGateBeforeBindingAndClosesItBeforeRemovingTheAddress() {
         bench.addresses.duringNext(() -> bench.told.add("gates by then: " + bench.gates.takeDone()));
         keep(bench.confirm(), WEB);
         assertThat(bench.takeTold()).contains("gates by then: [guard 192.0.2.10, begin, grant 192.0.2.10]");
@@ -307,7 +304,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void takesTheGateAwayAfterTheAddress() {
+    void removesTheGateAfterTheAddress() {
         keep(bench.confirm(), WEB);
         bench.gates.takeDone();
         keep(bench);
@@ -316,7 +313,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void keepsTheGatesOpenWithEachRoundAndNotWithout() {
+    void keepsTheGatesOpenOnlyWhileRoundsAreConfirmed() {
         keep(bench.confirm(), WEB, DB);
         bench.gates.takeDone();
         bench.clock.advance(Duration.ofMillis(100));
@@ -331,7 +328,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void bindsAnewAndAnnouncesWhatTheKernelHadFenced() {
+    void rebindsAndAnnouncesAddressesThatTheKernelHadFenced() {
         keep(bench.confirm(), WEB);
         bench.clock.advance(LEASE);
         bench.confirm();
@@ -353,7 +350,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void tellsThatTheFenceCannotBeKeptUp() {
+    void reportsThatTheFenceCannotBeMaintained() {
         keep(bench.confirm(), WEB);
         bench.takeTold();
         bench.gates.breakDown(new IOException("no more"));
@@ -378,7 +375,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void whatComesLaterIsGrantedUnderTheLeaseThatRuns() {
+    void aLaterVipIsGrantedUnderTheCurrentLease() {
         keep(bench.confirm(), WEB);
         bench.gates.takeDone();
         keep(bench, WEB, DB);
@@ -388,7 +385,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void whatWasGrantedUnderAFormerLeaseIsNotServedUnderTheNextUnlessItIsWanted() {
+    void aVipOfThePreviousLeaseIsServedOnlyIfItIsStillAssigned() {
         keep(bench.confirm(), WEB, DB);
         bench.clock.advance(LEASE);
         keep(bench.confirm(), DB);
@@ -408,7 +405,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void bindsNothingWhileItWasHeldUpAtTheGateForTooLong() {
+    void bindsNothingIfOpeningTheGateTookTooLong() {
         bench.confirm();
         bench.gates.beforeNextBegin(() -> bench.clock.advance(LEASE));
         assertThat(keep(bench, WEB, DB)).as("renew at once and try again").isTrue();
@@ -419,7 +416,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void bindsAllAnewWhenItFindsTheGatesTakenAwayAsItBindsAnother() {
+    void rebindsAllVipsIfTheGatesAreMissingWhenItBindsAnother() {
         keep(bench.confirm(), WEB);
         bench.gates.takeAway();
         assertThat(keep(bench, WEB, DB)).as("renew at once and try again").isTrue();

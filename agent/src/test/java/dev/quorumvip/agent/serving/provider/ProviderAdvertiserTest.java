@@ -128,7 +128,7 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
     }
 
     @Test
-    void checksAtGrowingIntervalsAndMendsALateCall() {
+    void checksAtGrowingIntervalsAndCorrectsALateCall() {
         attach();
         for (int pause : new int[] {1_000, 2_000, 4_000, 5_000}) {
             answerAfter(pause, CHECK, 0);

@@ -34,7 +34,7 @@ class CatalogueTest {
     private static final Pattern COMMAND =
             Pattern.compile("'((?:quorumvip|sysctl|systemctl|ip|nft|birdc|vtysh|kubectl) [^']*)'");
 
-    /** These commands only print something, so no finding goes when they run. */
+    /** These commands are read-only, so they resolve no finding. */
     private static final Pattern PRINTS = Pattern.compile(
             "quorumvip (status|doctor|health|(vip|members) list|members add)|ip (link|rule|route( get .*)?)|(birdc|vtysh) .*show .*");
 
@@ -63,7 +63,7 @@ class CatalogueTest {
     }
 
     @Test
-    void theProseIsAsReviewed() throws IOException {
+    void theTextsMatchTheGoldenFile() throws IOException {
         StringBuilder prose = new StringBuilder();
         for (FindingCode code : FindingCode.values()) {
             of(code).forEach(finding -> prose.append("%s %s: %s\n".formatted(code, finding.severity(), finding.cause()))

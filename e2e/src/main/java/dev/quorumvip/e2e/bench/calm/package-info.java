@@ -1,4 +1,4 @@
-/** {@code bin/bench calm}. The door is {@link dev.quorumvip.e2e.bench.calm.CalmBench}. */
+/** {@code bin/bench calm}. Start at {@link dev.quorumvip.e2e.bench.calm.CalmBench}. */
 @NullMarked
 package dev.quorumvip.e2e.bench.calm;
 

@@ -1,4 +1,4 @@
-/** What is measured: systems that keep a virtual IP on a segment, each behind {@link dev.quorumvip.e2e.bench.contender.Contender}. */
+/** The systems that are benchmarked. Each implements {@link dev.quorumvip.e2e.bench.contender.Contender}. */
 @NullMarked
 package dev.quorumvip.e2e.bench.contender;
 

@@ -1,4 +1,4 @@
-/** {@code bin/bench failover}. The door is {@link dev.quorumvip.e2e.bench.failover.FailoverBench}. */
+/** {@code bin/bench failover}. Start at {@link dev.quorumvip.e2e.bench.failover.FailoverBench}. */
 @NullMarked
 package dev.quorumvip.e2e.bench.failover;
 

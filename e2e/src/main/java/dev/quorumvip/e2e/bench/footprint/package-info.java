@@ -1,4 +1,4 @@
-/** What an agent costs: memory, processor time, the time it takes to start, and how long its JVM stops it. */
+/** Measures an agent's memory, CPU time, start time and JVM pauses. */
 @NullMarked
 package dev.quorumvip.e2e.bench.footprint;
 

@@ -1,4 +1,4 @@
-/** kube-vip and MetalLB as contenders: programs that run as Pods, and need an API server. */
+/** kube-vip and MetalLB as contenders. They normally run as Pods, and need an API server. */
 @NullMarked
 package dev.quorumvip.e2e.bench.pods;
 

@@ -1,4 +1,4 @@
-/** Tables, plot and files of results; knows nothing of how they came about. */
+/** Writes results as tables, plots and files, independently of how they were measured. */
 @NullMarked
 package dev.quorumvip.e2e.bench.report;
 

@@ -1,4 +1,4 @@
-/** How a cluster does with very many virtual IPs, {@link dev.quorumvip.e2e.bench.scale.ScaleBench}. */
+/** Measures a cluster with many virtual IPs. Start at {@link dev.quorumvip.e2e.bench.scale.ScaleBench}. */
 @NullMarked
 package dev.quorumvip.e2e.bench.scale;
 

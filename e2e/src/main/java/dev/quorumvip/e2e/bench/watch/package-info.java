@@ -1,4 +1,4 @@
-/** What is seen from outside: {@link dev.quorumvip.e2e.bench.watch.Eyes}. */
+/** Observes the benchmarked system from outside. Start at {@link dev.quorumvip.e2e.bench.watch.Eyes}. */
 @NullMarked
 package dev.quorumvip.e2e.bench.watch;
 
