@@ -85,9 +85,10 @@ step_slips() {
     logged slips kube delete namespace "$RELEASE_NAMESPACE" --timeout=180s
     say "the workers are removed"
     kill_node "${WORKERS[@]}"
+    # The first one by command, and the others by deleting their Nodes.
+    logged slips on_node "$(first_machine)" quorumvip members remove --yes "${WORKERS[0]}"
     kube delete node "${WORKERS[@]}" > /dev/null
     for node in "${WORKERS[@]}"; do
-        logged slips on_node "$(first_machine)" quorumvip members remove --yes "$node"
         wait_until 90 "the member $node is removed" is_no_member "$node"
     done
     await_control_plane

@@ -179,7 +179,7 @@ public final class MembershipKeeper {
             return;
         }
         List<MemberStatus> missing = agents.to(OWN).members().stream()
-                .filter(member -> member.id() != self.id() && NodeMembershipPlanner.isControlPlane(member))
+                .filter(member -> member.id() != self.id() && NodeMembershipPlanner.goesWithItsNode(member))
                 .filter(member -> !kubernetes.hasNode(member.name()))
                 .toList();
         missing.forEach(member -> withoutNode.put(member.id(), before.getOrDefault(member.id(), now)));

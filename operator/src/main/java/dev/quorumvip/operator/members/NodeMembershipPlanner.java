@@ -117,6 +117,11 @@ public final class NodeMembershipPlanner {
         return lasting;
     }
 
+    /** Whether a static Pod removes the member once its Node is deleted. A worker's agent must have stopped. */
+    public static boolean goesWithItsNode(MemberStatus member) {
+        return isControlPlane(member) || (marked(member) && !isLive(member));
+    }
+
     /** Whether the member belongs to a control plane. */
     public static boolean isControlPlane(MemberStatus member) {
         return member.labels().containsKey(MemberLabels.CONTROL_PLANE);

@@ -183,6 +183,22 @@ class MembershipKeeperTest {
     }
 
     @Test
+    void removesAWorkerWhoseNodeIsDeletedOnceItsAgentHasStopped() throws IOException {
+        register(1, 2, 3, 4);
+        Map<String, String> worker = Map.of(NodeMembershipPlanner.NODE_LABEL, "true");
+        agents.members.put("n4", Samples.member(4, worker, false, false));
+        agents.members.put("n5", Samples.member(5, worker, false, true));
+        agents.members.put("n6", Samples.member(6, worker, false, false));
+        MembershipKeeper keeper = keeperOf(1);
+
+        keeper.step();
+        nanos += NodeMembershipPlanner.NODE_GONE.toNanos();
+        keeper.step();
+
+        assertThat(agents.asked).containsExactly("remove 6");
+    }
+
+    @Test
     void removesNobodyWhileItsOwnNodeIsGoneToo() throws IOException {
         MembershipKeeper keeper = keeperOf(1);
 

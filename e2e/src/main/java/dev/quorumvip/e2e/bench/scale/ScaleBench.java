@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.bench.scale;
 
 import dev.quorumvip.e2e.bench.BenchProgram;
+import dev.quorumvip.e2e.bench.contender.EarlierRelease;
 import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.bench.report.MarkdownReport;
@@ -57,6 +58,9 @@ public final class ScaleBench extends BenchProgram {
                             + " none at all; default: ${DEFAULT-VALUE}")
     private int kills = 3;
 
+    @Option(names = "--against", paramLabel = "release", description = "also measures the previous release, in turn")
+    private @Nullable String against;
+
     @Option(
             names = "--output",
             paramLabel = "DIR",
@@ -92,12 +96,23 @@ public final class ScaleBench extends BenchProgram {
             }
         }
         Path place = output == null ? Files.createTempDirectory("quorumvip-scale-") : output;
-        ScaleRun run = new ScaleRun(nodes, chosen, Duration.ofSeconds(seconds), kills, System.out);
+        if (against != null && !against.equals("release")) {
+            throw wrong("--against: only release, not " + against);
+        }
+        Duration idle = Duration.ofSeconds(seconds);
+        ScaleRun run = new ScaleRun(nodes, chosen, idle, kills, null, System.out);
         List<Measurement> measured = new ArrayList<>();
+        List<Measurement> ofRelease = new ArrayList<>();
         for (int count : counts) {
             measured.add(run.with(count, place.resolve("vips-" + count)));
+            if (against != null) {
+                EarlierRelease release = EarlierRelease.built(chosen);
+                System.out.println(release.name() + ":");
+                ofRelease.add(new ScaleRun(nodes, chosen, idle, kills, release.launcher(), System.out)
+                        .with(count, place.resolve("release-vips-" + count)));
+            }
         }
-        report(measured, place);
+        report(measured, ofRelease, place);
         System.out.println("Written to " + place);
         return measured.stream().flatMap(each -> each.kills().stream()).allMatch(ScaleBench::borne) ? 0 : 1;
     }
@@ -106,7 +121,7 @@ public final class ScaleBench extends BenchProgram {
         return kill.stayedAway() == 0 && kill.doubleAnswers() == 0;
     }
 
-    private void report(List<Measurement> measured, Path place) throws IOException {
+    private void report(List<Measurement> measured, List<Measurement> ofRelease, Path place) throws IOException {
         String command = "bin/bench scale --vips %s --nodes %d --profile %s --seconds %d --kills %d"
                 .formatted(
                         counts.stream().map(String::valueOf).collect(Collectors.joining(",")),
@@ -116,10 +131,10 @@ public final class ScaleBench extends BenchProgram {
                         kills);
         String text = MarkdownReport.text(
                 LocalDate.now(ZoneId.systemDefault()),
-                command,
+                command + (against == null ? "" : " --against release"),
                 MachineFacts.here(),
                 List.of(),
-                new ScaleTable(measured).toString(),
+                new ScaleTable(measured) + (ofRelease.isEmpty() ? "" : "\nThe previous release:\n\n" + new ScaleTable(ofRelease)),
                 "Times from a kill are to the next 100 ms.",
                 List.of());
         Files.writeString(place.resolve("scale.md"), text);

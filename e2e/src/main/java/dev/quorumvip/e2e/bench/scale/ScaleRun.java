@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Some agents and so many virtual IPs: they are added and left in peace, nodes are killed, and they are deleted. */
 final class ScaleRun {
@@ -31,10 +32,15 @@ final class ScaleRun {
     private final QuorumVipContender profile;
     private final Duration idle;
     private final int kills;
+    private final @Nullable Path launcher;
     private final PrintStream out;
 
-    /** @param kills of nodes that do not lead; with any, the leader is killed once as well */
-    ScaleRun(int nodes, QuorumVipContender profile, Duration idle, int kills, PrintStream out) {
+    /**
+     * @param kills of nodes that do not lead; with any, the leader is killed once as well
+     * @param launcher of another release, or null for this checkout's
+     */
+    ScaleRun(int nodes, QuorumVipContender profile, Duration idle, int kills, @Nullable Path launcher, PrintStream out) {
+        this.launcher = launcher;
         this.nodes = nodes;
         this.profile = profile;
         this.idle = idle;
@@ -47,6 +53,9 @@ final class ScaleRun {
         out.printf("%d virtual IPs on %d nodes%n", vips, nodes);
         try (TestNetwork network = TestNetwork.create(nodes);
                 Cluster cluster = Cluster.on(network, directory)) {
+            if (launcher != null) {
+                cluster.nodes().forEach(node -> cluster.install(node, launcher));
+            }
             cluster.found(cluster.nodes(), "--failover-profile", profile.profile());
             if (!cluster.awaitFounded(FORMED)) {
                 throw new IllegalStateException("no cluster within " + FORMED + ":\n" + cluster.condition());
