@@ -81,6 +81,20 @@ class ControlPlaneVotesSimulationTest {
         assertThat(voters(cluster)).isEqualTo(nodes(cluster, CONTROL_PLANE));
     }
 
+    @Test
+    void aSingleMachineWithWorkersIsAdvisedToGrowTheControlPlane() {
+        CalmCluster cluster = new CalmCluster(4, FailoverProfile.BALANCED, Optional::of);
+        cluster.form(1);
+        label(cluster, 0);
+        cluster.join(1, 3);
+        cluster.awaitRest();
+
+        assertThat(cluster.statements()).isNotEmpty().allSatisfy(tolerance -> {
+            assertThat(tolerance.failures()).isZero();
+            assertThat(tolerance.advice()).contains("control-plane machines");
+        });
+    }
+
     @ParameterizedTest(name = "a machine is off: {0}")
     @ValueSource(booleans = {false, true})
     void aClusterInWhichWorkersVoteCorrectsItself(boolean oneIsOff) {
@@ -90,7 +104,7 @@ class ControlPlaneVotesSimulationTest {
             cluster.machine(2).kill();
         }
 
-        label(cluster);
+        label(cluster, CONTROL_PLANE);
 
         assertThat(cluster.await(() -> voters(cluster).equals(nodes(cluster, CONTROL_PLANE))))
                 .isTrue();
@@ -143,7 +157,7 @@ class ControlPlaneVotesSimulationTest {
     private static CalmCluster controlPlane(int machines) {
         CalmCluster cluster = new CalmCluster(machines, FailoverProfile.BALANCED, Optional::of);
         cluster.form(3);
-        label(cluster);
+        label(cluster, CONTROL_PLANE);
         return cluster;
     }
 
@@ -151,15 +165,15 @@ class ControlPlaneVotesSimulationTest {
         CalmCluster cluster = new CalmCluster(6, FailoverProfile.BALANCED, Optional::of);
         cluster.form(3);
         if (labelled) {
-            label(cluster);
+            label(cluster, CONTROL_PLANE);
         }
         cluster.join(3, 5);
         cluster.awaitRest();
         return cluster;
     }
 
-    private static void label(CalmCluster cluster) {
-        for (NodeId node : nodes(cluster, CONTROL_PLANE)) {
+    private static void label(CalmCluster cluster, int... machines) {
+        for (NodeId node : nodes(cluster, machines)) {
             cluster.world.raft.append(
                     List.of(new Command.LabelMember(node, new TreeMap<>(Map.of(MemberLabels.CONTROL_PLANE, "true")))));
         }

@@ -104,19 +104,21 @@ record QuorumHealth(
     }
 
     private Limit ofQuorum(Set<NodeId> healthy) {
-        List<NodeId> all = staying(m -> true);
+        Predicate<NodeId> allowed = ControlPlaneVotes.allowed(state);
+        Predicate<Member> mayVote = m -> allowed.test(m.id()) || state.isVoter(m.id());
+        List<NodeId> all = staying(mayVote);
         if (changing) {
             return limit(Cause.VOTERS_CHANGING, List.of());
         } else if (most == 1) {
             return limit(Cause.ONE_VOTER_ALLOWED, List.of());
         } else if (all.size() < 3) {
-            return limit(Cause.TOO_FEW_MEMBERS, all);
+            return limit(ControlPlaneVotes.apply(state) ? Cause.SMALL_CONTROL_PLANE : Cause.TOO_FEW_MEMBERS, all);
         }
         return Stream.of(
-                        limit(Cause.SILENT, staying(m -> !live.contains(m.id()))),
-                        limit(Cause.STOPPING, staying(m -> stopping.contains(m.id()))),
-                        limit(Cause.BLOCKED, staying(m -> !healthy.contains(m.id()))),
-                        limit(Cause.DRAINED, staying(Member::drained)))
+                        limit(Cause.SILENT, staying(mayVote.and(m -> !live.contains(m.id())))),
+                        limit(Cause.STOPPING, staying(mayVote.and(m -> stopping.contains(m.id())))),
+                        limit(Cause.BLOCKED, staying(mayVote.and(m -> !healthy.contains(m.id())))),
+                        limit(Cause.DRAINED, staying(mayVote.and(Member::drained))))
                 .filter(limit -> !limit.nodes().isEmpty())
                 .findFirst()
                 .orElseGet(() -> limit(Cause.UNEXPLAINED, List.of()));

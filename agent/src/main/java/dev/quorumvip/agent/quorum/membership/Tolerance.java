@@ -21,6 +21,8 @@ public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
         ONE_VOTER_ALLOWED,
         /** The nodes are the only members. */
         TOO_FEW_MEMBERS,
+        /** The nodes are the only machines of a control plane, and no others may vote. */
+        SMALL_CONTROL_PLANE,
         SILENT,
         STOPPING,
         /** The nodes run, but a link between them and a voter is blocked. */
