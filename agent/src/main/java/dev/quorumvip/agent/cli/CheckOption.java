@@ -12,12 +12,13 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A health check in short: {@code NAME=URL}, {@code NAME=listening:PORT} or {@code NAME=process:PROGRAM}, with the usual times and thresholds.
+ * The short form of a health check: {@code NAME=URL}, {@code NAME=listening:PORT} or {@code NAME=process:PROGRAM}, with the
+ * default timing and thresholds.
  *
- * @param json as a definition has it
+ * @param json the check as it appears in a VIP definition
  */
 record CheckOption(Map<String, Object> json) {
-    /** Reads the option. What is wrong with the values themselves the agent says. */
+    /** Parses the option. The agent validates the values. */
     static final class Converter implements ITypeConverter<CheckOption> {
         private static final Set<String> SCHEMES = Set.of("http", "https", "tcp");
         private static final Pattern LISTENING =
@@ -44,7 +45,7 @@ record CheckOption(Map<String, Object> json) {
                     return of(name, scheme.equals("tcp") ? "tcp" : "http", target(uri, scheme));
                 }
             } catch (URISyntaxException e) {
-                // Falls through to the one message for every wrong form.
+                // Fall through to the common error message.
             }
             throw new TypeConversionException("'" + text
                     + "' is not a valid health check. A URL must include a port number. "

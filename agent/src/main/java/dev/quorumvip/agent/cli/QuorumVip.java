@@ -27,7 +27,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The root command: {@code quorumvip COMMAND}. Every command takes {@code --help} and {@code --version} from here. */
+/** The root command: {@code quorumvip COMMAND}. Every command inherits {@code --help} and {@code --version} from it. */
 @Command(
         name = "quorumvip",
         description = "Keep a virtual IP (VIP) on exactly one of several Linux machines, and never on two.",
@@ -60,8 +60,8 @@ public final class QuorumVip implements Runnable {
     }
 
     /**
-     * The command line for these arguments; without any, the whole of it. It has only the command that they name, because picocli
-     * takes a third of a second to read the options of all.
+     * Builds the command line model for these arguments, or the full model if there are none. Only the named command is added,
+     * because picocli takes a third of a second to read the options of all commands.
      */
     public static CommandLine commandLine(String... args) {
         // Otherwise picocli searches all jars for Groovy, and loads converters that no option uses.
@@ -82,7 +82,7 @@ public final class QuorumVip implements Runnable {
         return configured(program);
     }
 
-    /** A command that disables {@code addMethodSubcommands} gets only the method that the second word names. */
+    /** Builds a subcommand. If it disables {@code addMethodSubcommands}, only the method named by the second word is added. */
     private static CommandLine subcommand(Class<?> type, List<String> words) {
         CommandLine command = new CommandLine(command(type));
         if (!type.getAnnotation(Command.class).addMethodSubcommands()) {
@@ -137,7 +137,7 @@ public final class QuorumVip implements Runnable {
         }
     }
 
-    /** A refusal is one line. Only a bug is thrown again, so that it shows its stack trace. */
+    /** Prints an expected failure as one line. Rethrows any other exception, so that a bug shows its stack trace. */
     private static int reportFailure(Exception failure, PrintWriter err) throws Exception {
         String message = switch (failure) {
             case AgentCallException call -> Answers.failure(call);
@@ -168,7 +168,7 @@ public final class QuorumVip implements Runnable {
         throw new ParameterException(spec.commandLine(), "missing command");
     }
 
-    /** What {@code --version} prints. */
+    /** Provides the output of {@code --version}. */
     static final class VersionLine implements IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code vip set} can say beside the addresses. The agent checks it all, and knows the defaults. */
+/** The options of {@code vip set} other than the addresses. The agent validates them and applies the defaults. */
 final class VipSetOptions {
     @Option(
             names = {"-i", "--interface"},
@@ -162,7 +162,7 @@ final class VipSetOptions {
         return addresses.size() == 1 ? spec(addresses.getFirst(), null) : spec(null, addresses);
     }
 
-    /** Only what was said. */
+    /** Returns a spec with only the fields that were given. */
     VipSpec changes(List<String> addresses) {
         return spec(null, addresses.isEmpty() ? null : addresses);
     }

@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
 public final class ElectLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ElectLifecycle.class);
 
-    /** How long a stop waits until the lock is released. The whole stop may take five seconds. */
+    /** How long shutdown waits for the lock to be released. The whole shutdown may take five seconds. */
     private static final Duration RELEASE = Duration.ofMillis(4_500);
 
-    /** How long one Consul agent may take to answer. */
+    /** The maximum timeout for a request to one Consul agent. */
     private static final Duration LONGEST_ANSWER = Duration.ofMillis(2_500);
 
     private static final int FAILED = 1;
@@ -52,10 +52,10 @@ public final class ElectLifecycle {
     }
 
     /**
-     * Runs in the foreground. After a signal this does not return, but ends the process with status 0.
+     * Runs in the foreground. After a signal, exits the process with status 0 instead of returning.
      *
-     * @param halt ends the process, without shutdown hooks
-     * @return the exit status if the program could not start, or had to give up. The reason was logged
+     * @param halt exits the process without running shutdown hooks
+     * @return the exit status if the elector could not start or has failed. The reason has been logged
      */
     public static int run(ElectConfig config, IntConsumer halt) {
         return new ElectLifecycle(config, halt).run();
@@ -67,7 +67,7 @@ public final class ElectLifecycle {
         try {
             Elector elector = start();
             if (elector.ended().get()) {
-                // The stopper ends the process when everything is closed.
+                // The shutdown hook exits the process after closing everything.
                 stopper.join();
             }
         } catch (ElectStartException e) {
@@ -165,7 +165,7 @@ public final class ElectLifecycle {
         halt.accept(0);
     }
 
-    /** Removes the VIP and ends the process. The supervisor should start it again. */
+    /** Removes the VIP and exits. The service manager should restart the process. */
     private void fault(String what, Throwable cause) {
         Elector elector = running.get();
         if (elector != null) {
@@ -179,7 +179,7 @@ public final class ElectLifecycle {
         halt.accept(FAILED);
     }
 
-    /** Passes on what happens to the VIP. It is called on the elector's thread. */
+    /** Forwards the VIP's state changes. Called on the elector's thread. */
     private final class VipListener implements VipHold.Listener {
         private final ElectMetrics metrics;
 
@@ -208,7 +208,7 @@ public final class ElectLifecycle {
             ElectLifecycle.this.fault(what, cause);
         }
 
-        /** The elector handles this after the current event. */
+        /** Queues an event, which the elector handles after the current one. */
         private void tell(ElectionEvent event) {
             Elector elector = running.get();
             if (elector != null) {

@@ -1,6 +1,6 @@
 /**
- * Values, definitions, the replicated state and messages; no I/O. This package itself has the clock port, durations as
- * text, and the version.
+ * Values, definitions, the replicated state and messages; no I/O. This package itself contains the clock interface, the text form
+ * of durations, and the version.
  */
 @NullMarked
 package dev.quorumvip.agent.model;

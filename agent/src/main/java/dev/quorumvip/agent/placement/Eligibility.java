@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether a member can hold a VIP at one moment, and why not. The placement and the status use the same answer. */
+/** Whether a member can hold a VIP at a given moment, and if not, why. Placement and status share this result. */
 public interface Eligibility {
 
-    /** What keeps the member from holding any VIP. */
+    /** The obstacles that prevent the member from holding any VIP. */
     default Set<Obstacle> obstacles(Member member) {
         Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
         (member.open() ? ofNode(member.id()) : Optional.of(Obstacle.NOT_LIVE)).ifPresent(obstacles::add);
@@ -27,7 +27,7 @@ public interface Eligibility {
         return obstacles;
     }
 
-    /** All reasons against the member as the holder of this VIP. */
+    /** All obstacles that prevent the member from holding this VIP. */
     default Set<Obstacle> obstacles(Member member, Vip vip) {
         Set<Obstacle> obstacles = obstacles(member);
         if (!vip.definition().selects(member.name(), member.labels())) {
@@ -47,33 +47,33 @@ public interface Eligibility {
         return obstacles;
     }
 
-    /** Why the node can hold no VIP, by its renewals and its release. */
+    /** Why the node cannot hold any VIP, based on its renewals and its version. */
     Optional<Obstacle> ofNode(NodeId node);
 
-    /** Why the node cannot serve this VIP by its own report, or that this report is missing. */
+    /** The obstacle that the node reported for this VIP, or an obstacle for a missing report. */
     Optional<Obstacle> reported(NodeId node, Vip vip);
 
-    /** How an attempt to hold this VIP has just failed, if the node must wait before the next one. */
+    /** The reason for the node's recent failure to hold this VIP, if the node is still backing off. */
     Optional<Obstacle> recentFailure(NodeId node, Vip vip);
 
     SegmentState reach(NodeId node, Vip vip);
 
-    /** By how much the node's priority for this VIP is below the defined one, as reported by the node. */
+    /** The amount by which the node reports its priority for this VIP to be lowered. */
     int loweredBy(NodeId node, Vip vip);
 
-    /** Whether the node has not lost this VIP several times recently. */
+    /** False if the node has lost this VIP several times recently. */
     boolean isTrusted(NodeId node, Vip vip);
 
     /** Whether the node's link loses many datagrams, and another node's does not. */
     boolean isLossy(NodeId node);
 
-    /** For how long the node has been eligible and able to serve this VIP without interruption. */
+    /** How long the node has been continuously eligible and able to serve this VIP. */
     Duration eligibleFor(NodeId node, Vip vip);
 
     /** Whether the VIP's definition is so new that nodes may not have reported on it yet. */
     boolean isNew(Vip vip);
 
-    /** How old a node's session is, as far as this node has seen. */
+    /** The age of a session, as observed by this node. */
     Duration openFor(SessionId session);
 
     /** Whether the holder has reported that the VIP is on its interface. */

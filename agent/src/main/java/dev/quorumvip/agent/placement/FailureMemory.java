@@ -16,27 +16,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers which nodes have failed to hold which VIPs, so that a VIP does not move back and forth.
+ * Remembers which nodes have failed to hold which VIPs, so that a VIP does not flap.
  *
- * <p>A node that could not hold a VIP does not get it again during the VIP's lock delay. After that, other nodes are
- * preferred for some time, which doubles with each failure. If a node died or restarted while it held the VIP, other
- * nodes are preferred only from the second time on. After a long time without a failure, all is forgotten.
+ * <p>A node that could not hold a VIP does not get it again during the VIP's lock delay. After that, other nodes are preferred
+ * for some time, which doubles with each failure. If a node died or restarted while it held the VIP, other nodes are preferred
+ * only from the second occurrence. The history is cleared after a long time without a failure.
  *
- * <p>For some VIPs, a node finds out only by holding them whether it can serve them ({@link
- * VipDefinition#isProvenByHolding}), or attach them at a provider. It does not get such a VIP again during all of that time, and does not take it
- * from another node for long afterwards. If all nodes fail, they try in turn, with longer and longer pauses.
+ * <p>For some VIPs, a node must hold the VIP to find out whether it can serve it ({@link VipDefinition#isProvenByHolding}), or
+ * attach it at a provider. After a failure, the node is excluded for the whole backoff, and does not take the VIP from another
+ * node for a long time afterwards. If all nodes fail, they take turns, with increasing backoff.
  *
- * <p>If another machine has a VIP's address, no node gets the VIP for some time, which doubles each time. It is tried
- * at once if its definition changes or a node reports that the address is free.
+ * <p>If another machine has a VIP's address, no node gets the VIP for some time, which doubles each time. The VIP is retried
+ * immediately if its definition changes or a node reports that the address is free.
  *
- * <p>Every node fills its own from the log, not only the leader, so that a new leader knows the same as the former one.
- * Times are readings of the monotonic clock, in nanoseconds.
+ * <p>Every node builds this state from the log, so that a new leader has the same history as its predecessor. Times are readings
+ * of the monotonic clock, in nanoseconds.
  */
 final class FailureMemory {
-    /** The shortest pause. Without one, a VIP that no node can hold would move as fast as the log allows. */
+    /** The minimum backoff. Without one, a VIP that no node can hold would move as fast as the log allows. */
     static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    /** The longest pause. A user who has fixed the cause should not have to wait longer. */
+    /** The maximum backoff. A user who has fixed the cause should not have to wait longer. */
     static final Duration LONGEST = Duration.ofMinutes(1);
 
     /** Failures are forgotten after this time without a new one. */
@@ -46,30 +46,31 @@ final class FailureMemory {
     private final Map<String, Long> seen = new HashMap<>();
     private ClusterState former = ClusterState.unfounded();
 
-    /**
-     * Conflicts by VIP, not by node: another machine that has the address is in every node's way
-     * (docs/adr/0013-conflicts.md).
-     */
+    /** Conflicts by VIP, not by node: an address conflict affects every node (docs/adr/0013-conflicts.md). */
     private final Map<String, Meeting> strangers = new HashMap<>();
 
-    /** @param count in a row, this one included */
+    /**
+     * @param count the number of consecutive conflicts, including this one
+     */
     private record Meeting(DefinitionNumber definition, int count, long atNanos) {}
 
     /** How reliably a node has held a VIP before. */
     enum Trust {
         FULL,
-        /** The node has lost the VIP several times recently. Others are preferred, and it takes the VIP from none of them. */
+        /** The node has lost the VIP several times recently. Other nodes are preferred, and it never preempts them. */
         LITTLE,
-        /** The node has just failed to hold the VIP. It does not get it, even if there is no other node. */
+        /** The node has just failed to hold the VIP. It is excluded, even if there is no other node. */
         NONE
     }
 
     private record Pair(String vip, NodeId node) {}
 
-    /** @param count in a row, this one included */
+    /**
+     * @param count the number of consecutive failures, including this one
+     */
     private record Failure(int count, long atNanos, TransitionReason because) {}
 
-    /** Remembers how assignments have ended since the last call. */
+    /** Records how assignments have ended since the last call. */
     public void observe(ClusterState state, long nowNanos) {
         failures.values().removeIf(failure -> nowNanos - failure.atNanos > FORGOTTEN.toNanos());
         for (Changed vip : VipChanges.between(former, state)) {
@@ -88,7 +89,7 @@ final class FailureMemory {
         long ended = endedAssignments(vip);
         Long before = seen.put(vip.name(), ended);
         if (before == null || before >= ended) {
-            // Assignments that ended before the first call do not count, because the time of their end is not known.
+            // Assignments that ended before the first call do not count, because their end time is unknown.
             return;
         }
         ending(vip).filter(FailureMemory::isFailure).ifPresent(ending -> {
@@ -103,7 +104,7 @@ final class FailureMemory {
         });
     }
 
-    /** A node reports that no other machine has an address of the VIP any more, so the VIP can be assigned at once. */
+    /** Clears the VIP's address conflict after a node reports that it has ended, so that the VIP can be assigned immediately. */
     public void addressFree(String vip) {
         strangers.remove(vip);
     }
@@ -111,7 +112,7 @@ final class FailureMemory {
     /** How much {@code node} can be trusted to hold {@code vip}. */
     Trust trust(NodeId node, Vip vip, long nowNanos) {
         if (endedAssignments(vip) > seen.getOrDefault(vip.name(), 0L)) {
-            // The planner may ask about a state that is not applied yet. Assignments that end in it count already.
+            // The planner may ask about a state that is not applied yet. Assignments that end in it already count.
             boolean failedJustNow = ending(vip)
                     .filter(ending -> ending.because == TransitionReason.ADDRESS_CONFLICT
                             || (ending.node.equals(node) && couldNotHold(ending.because)))
@@ -126,7 +127,7 @@ final class FailureMemory {
         return failure(node, vip).map(failure -> trust(failure, vip, nowNanos)).orElse(Trust.FULL);
     }
 
-    /** Why {@code node} does not get {@code vip} for now: how it failed to hold it. Empty if it may get it. */
+    /** The failure for which {@code node} is currently excluded from {@code vip}; empty if it is not excluded. */
     Optional<TransitionReason> passedOverFor(NodeId node, Vip vip, long nowNanos) {
         return failure(node, vip)
                 .filter(failure -> trust(failure, vip, nowNanos) == Trust.NONE)
@@ -176,7 +177,7 @@ final class FailureMemory {
         return longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
     }
 
-    /** The end of the newest assignment that has ended. */
+    /** How the most recently ended assignment ended. */
     private record Ending(NodeId node, TransitionReason because) {}
 
     private static long endedAssignments(Vip vip) {

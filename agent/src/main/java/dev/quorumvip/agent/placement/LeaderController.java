@@ -35,22 +35,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the leader's work. It proposes the end of lapsed sessions ({@link SessionExpiry}) and the next assignments of their
+ * Drives the leader's work. It proposes the expiry of lapsed sessions ({@link SessionExpiry}) and the next assignments of their
  * VIPs ({@link PlacementPlanner}) as one log entry, and lets {@link MembershipController} change the voters in between.
  */
 public final class LeaderController implements SessionExpiry.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderController.class);
 
-    /** How often this class checks the cluster if there are no events, while the agent is awake for others. */
+    /** How often this class checks the cluster if there are no events, while the agent is awake for other work. */
     static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
-    /** The same while the cluster is calm. */
+    /** The check interval while the cluster is idle. */
     static final Duration LOOK_WHEN_CALM = Duration.ofSeconds(1);
 
-    /** A cluster is not calm for this long after a log entry or a change of leader. */
+    /** A cluster is not considered idle for this long after a log entry or a change of leader. */
     static final Duration CALM_AFTER = Duration.ofSeconds(10);
 
-    /** Much longer than an election takes. */
+    /** The delay between the turns of candidates. Much longer than an election takes. */
     private static final Duration TURN = Duration.ofMillis(100);
 
     private static final Duration NOTHING_DUE = Duration.ofSeconds(1);
@@ -148,12 +148,12 @@ public final class LeaderController implements SessionExpiry.Listener {
         return timings;
     }
 
-    /** Which members can hold which VIPs, for the status of any voter. A node heard within {@code span} is alive. */
+    /** Which members can hold which VIPs, for the status of any voter. A node heard from within {@code span} is alive. */
     public Eligibility eligibility(ClusterState state, Duration span, long now) {
         return inputs.at(state, node -> peers.recent(node, span, now), now);
     }
 
-    /** Remembers what this class needs from the log. Call it on every node, not only on the leader. */
+    /** Records the state that this class needs from the log. Must be called on every node, not only on the leader. */
     public void observe(ClusterState state) {
         lastEntryAt = loop.now();
         ages.observe(state, loop.now());
@@ -163,10 +163,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         timings.observe(state, leading);
     }
 
-    /**
-     * Checks what there is to do. Call it at the start, and after each log entry or message that may matter. It also
-     * repeats itself.
-     */
+    /** Performs any pending work. Call at startup, and after each relevant log entry or message. Also reschedules itself. */
     public void tick() {
         observeLeadership();
         ClusterState state = consensus.applied().state();
@@ -194,8 +191,8 @@ public final class LeaderController implements SessionExpiry.Listener {
     }
 
     /**
-     * Whether nothing has happened for a while, and the leader waits for nothing. Whatever is urgent then comes as a
-     * message, a log entry or the end of a promise, and each of these causes a {@link #tick}.
+     * Whether the cluster has been idle for a while, and the leader has nothing pending. Urgent work is then always triggered by
+     * a message, a log entry or an expiring promise, each of which causes a {@link #tick}.
      */
     private boolean isCalm(ClusterState state, long now) {
         if (now - lastEntryAt < CALM_AFTER.toNanos() || proposing || membership.stepping() || busy()) {
@@ -207,7 +204,7 @@ public final class LeaderController implements SessionExpiry.Listener {
                                 .allMatch(vip -> vip.assignment().isPresent()));
     }
 
-    /** When something would have been due. Most often the nodes have renewed their sessions since then, and nothing is. */
+    /** Runs when a session was due to lapse. Usually the session has been renewed since, and there is nothing to do. */
     private void lookAgain() {
         ClusterState state = consensus.applied().state();
         if (consensus.leadership().leading() != leading) {
@@ -239,10 +236,10 @@ public final class LeaderController implements SessionExpiry.Listener {
     }
 
     /**
-     * Has a voter lead in the place of a silent leader, so that there is a new one when the sessions of the old one's node can
-     * be ended. The voters take turns in the order of their ids.
+     * Starts an election if the leader is silent, so that a new leader is ready when the old leader's session can be expired. The
+     * voters take turns in the order of their ids.
      *
-     * @return when to look again at the latest
+     * @return the maximum delay until the next check
      */
     private Duration follow(ClusterState state) {
         NodeId leader = consensus.leadership().leader();
@@ -252,7 +249,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         long before = state.voters().orElseThrow().members().keySet().stream()
                 .filter(node -> !node.equals(leader) && node.compareTo(self) < 0)
                 .count();
-        // Duration would calculate with BigDecimal, several times a second.
+        // Duration arithmetic would use BigDecimal, and this runs several times a second.
         return consensus.succeed(Duration.ofNanos(TURN.toNanos() * before));
     }
 
@@ -300,13 +297,13 @@ public final class LeaderController implements SessionExpiry.Listener {
                     .addKeyValue("voter", voter)
                     .log("transferring leadership to another voter, because that voter receives a node's "
                             + "lease renewals and this leader does not");
-            // If leadership comes back soon, that voter was no better.
+            // If leadership returns soon, that voter was no better, so skip it.
             successors.passOver(voter, loop.now());
             membership.transferLeadership(voter);
         }
     }
 
-    /** Answers, as a voter, another node that leads. */
+    /** Answers the leader's close request, as a voter. */
     public void askedToClose(NodeId leader, Message.Close close, Consumer<Message> reply) {
         ownVoter.close(close, (answer, due) -> {
             successors.answered(leader, answer, loop.now());
@@ -314,12 +311,12 @@ public final class LeaderController implements SessionExpiry.Listener {
         });
     }
 
-    /** Whether a step of the membership, or a transfer of leadership, has to wait. */
+    /** Whether a membership step or a leadership transfer must wait. */
     private boolean occupied() {
         return stopping || membership.stepping() || proposing;
     }
 
-    /** A holder gives VIPs back. Their release and their next assignment go into the same log entry. */
+    /** Handles a holder's release of VIPs. The releases and the next assignments go into the same log entry. */
     public void released(NodeId sender, Message.Released released) {
         if (leading && sender.equals(released.session().node())) {
             timings.givenBack(released);
@@ -331,7 +328,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** A node reports that another machine has a VIP's address, or that this conflict is over. */
+    /** A node reports that another machine has a VIP's address, or that this conflict has ended. */
     public void conflictSeen(NodeId sender, Message.Conflict seen) {
         if (leading && sender.equals(seen.session().node())) {
             conflicts.heard(sender, seen.vip(), seen.claimant(), loop.now());
@@ -342,7 +339,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** A member reports the feature level that it supports. It may now get VIPs that it could not get before. */
+    /** A member reports the feature level that it supports. The member may now be eligible for more VIPs. */
     public void levelAnswered(NodeId member, Message.LevelReply reply) {
         levels.answered(member, reply);
         if (leading) {
@@ -358,16 +355,16 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** A voter tells when its acknowledgements under a voter set will have expired. Call it on every node. */
+    /** Records when a voter's acks under a voter set will have expired. Must be called on every node. */
     public void settleAnnounced(NodeId voter, Message.SettleNotice notice) {
         expiry.settleAnnounced(voter, notice);
     }
 
     /**
-     * Prepares the leader for its stop. It waits until every VIP that can have a holder has one, and until a change of
-     * the membership that it has begun is done: Ratis transfers no leadership during one. Then it transfers leadership to a live
-     * voter, so that no election is needed. Does nothing on other nodes. It gives up after some time, because safety does not
-     * depend on it.
+     * Prepares the leader to stop. Waits until every VIP that can have a holder has one, and until any membership change in
+     * progress has completed, because Ratis cannot transfer leadership during one. Then transfers leadership to a live voter, so
+     * that no election is needed. Does nothing on other nodes. Gives up after a timeout, because safety does not depend on the
+     * transfer.
      */
     public CompletableFuture<Void> handOver() {
         stopping = true;
@@ -392,14 +389,14 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** No majority answers this node's datagrams. */
+    /** Called when no majority answers this node's datagrams. */
     public void cutOff() {
         if (leading) {
             membership.cutOff();
         }
     }
 
-    /** This node has been waiting for its kernel for long. It cannot move other nodes' VIPs meanwhile. */
+    /** Steps down after this node has been blocked in a kernel call for too long, because it cannot move VIPs in that state. */
     public void stalled() {
         if (consensus.leadership().leading() && consensus.raftMembers().size() > 1) {
             consensus.stepDown();
@@ -427,7 +424,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** If a node becomes eligible, the leader looks for VIPs to give it. */
+    /** If a node becomes eligible, the leader looks for VIPs to assign to it. */
     public void eligibilityChanged(Message.Renew renew) {
         if (leading && renew.eligible()) {
             tick();
@@ -464,7 +461,7 @@ public final class LeaderController implements SessionExpiry.Listener {
             return;
         }
         proposing = true;
-        // The rest is planned again after this entry.
+        // Any remaining commands are planned again after this entry.
         loop.whenDone(
                 consensus.propose(commands.subList(0, Math.min(commands.size(), Consensus.COMMANDS_TOGETHER))),
                 (outcomes, failure) -> {

@@ -29,31 +29,30 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them. If such a VIP
- * has to stay, it records why.
+ * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them. If such a VIP has to stay,
+ * the planner records why.
  *
- * <p>A candidate is a member that no obstacle excludes ({@link Eligibility}). Candidates are preferred in this
- * order: those that are not cut off from the VIP's segment; the one that a user asked for; those whose provider
- * program works; those that neither lose many datagrams nor have lost the VIP several times
- * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
- * priority (if the VIP preempts, this comes before the former holder); the fewest VIPs; after a stop or a drain, the
- * agent that started last, because a rolling upgrade is least likely to restart it next; those that do not lead, so
- * that the failure of one machine does not also cause an election; the lowest id, so that every leader makes the same
- * choice.
+ * <p>A candidate is a member that no obstacle excludes ({@link Eligibility}). Candidates are preferred in this order: those that
+ * are not cut off from the VIP's segment; the node that a user requested; those whose provider program is working; those that
+ * neither lose many datagrams nor have lost the VIP several times recently; the former holder, which avoids a move, unless it is
+ * about to stop or had too many VIPs; the highest priority (if the VIP preempts, this comes before the former holder); the fewest
+ * VIPs; after a stop or a drain, the agent that started last, because a rolling upgrade is least likely to restart it next; those
+ * that do not lead, so that the failure of one machine does not also cause an election; the lowest id, so that every leader makes
+ * the same choice.
  */
 public final class PlacementPlanner {
-    /** A drained node gives its VIPs away one after the other, so that at most one has no holder at any time. */
+    /** A drained node's VIPs move one at a time, so that at most one is without a holder at any time. */
     private static final int DRAINED_TOGETHER = 1;
 
     /**
-     * VIPs are moved for preemption or balance only to a node that has been there for this long, because one that has
-     * just returned may fail again.
+     * VIPs are moved for preemption or balance only to a node that has been available for this long, because one that has just
+     * returned may fail again.
      */
     static final Duration SETTLED_IN = Duration.ofSeconds(10);
 
     /**
-     * How long a new definition waits for a better node that has not reported yet. Nodes learn of it and finish their checks one
-     * after the other, and a VIP without preemption stays where it is first placed.
+     * How long a new definition waits for a better node that has not reported yet. Nodes learn of it and finish their checks at
+     * different times, and a VIP without preemption stays where it is first placed.
      */
     static final Duration FIRST_REPORTS = Duration.ofSeconds(2);
 
@@ -104,7 +103,7 @@ public final class PlacementPlanner {
                 expectElsewhere(vip);
             }
         }
-        // This comes first, because the balance below needs to know how many VIPs each node will have.
+        // This comes first, because rebalancing below depends on how many VIPs each node will have.
         for (Vip vip : state.vips().values()) {
             if (vip.assignment().isEmpty()
                     && !vip.deleted()
@@ -121,7 +120,7 @@ public final class PlacementPlanner {
         return commands;
     }
 
-    /** Whether the VIP has a holder that keeps it. In an idle cluster all VIPs do, and one pass over them is enough. */
+    /** Whether the VIP stays with its current holder. In an idle cluster all VIPs do, so one pass over them is enough. */
     private boolean stays(Vip vip) {
         Optional<NodeId> node = vip.holder();
         Optional<Member> holder = node.isPresent() ? state.member(node.get()) : Optional.empty();
@@ -131,7 +130,7 @@ public final class PlacementPlanner {
                 && vip.assignment().orElseThrow().stay().isEmpty();
     }
 
-    /** Counts a moving VIP for its expected next holder. Otherwise more VIPs than necessary would be moved. */
+    /** Counts a moving VIP towards its expected next holder. Otherwise more VIPs than necessary would be moved. */
     private void expectElsewhere(Vip vip) {
         NodeId holder = vip.holder().orElseThrow();
         candidates(vip).stream()
@@ -187,7 +186,7 @@ public final class PlacementPlanner {
         }
     }
 
-    /** Why a VIP that is not revoked stays; empty if nothing speaks against its holder. */
+    /** Why a VIP that is not revoked stays; empty if its holder has no problem. */
     private Optional<Stay> reasonToStay(Vip vip, Member holder) {
         boolean paused = vip.definition().paused();
         Optional<TransitionReason> problem = problem(vip, holder);
@@ -231,7 +230,10 @@ public final class PlacementPlanner {
                 : Stay.Reason.PREEMPTION_DELAYED;
     }
 
-    /** The candidates to which a VIP could move from its holder. A doubtful one is better only than a holder that has failed. */
+    /**
+     * The candidates to which a VIP could move from its holder. A node whose provider program is failing qualifies only if the
+     * holder has failed.
+     */
     private SortedSet<NodeId> successors(Vip vip, Member holder) {
         boolean failed = failure(holder.id(), vip).isPresent();
         SortedSet<NodeId> others = failed ? candidatesOrDrained(vip) : candidates(vip);
@@ -277,18 +279,14 @@ public final class PlacementPlanner {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
         if (isPreempted(vip, holder, others)) {
-            // A node that fails health checks has to wait longer each time, whatever the reason for which the VIP
-            // leaves it.
+            // A node that fails health checks must back off longer each time, regardless of why the VIP moves.
             boolean failed = eligibility.loweredBy(holder.id(), vip) > 0;
             return Optional.of(failed ? TransitionReason.UNHEALTHY : TransitionReason.PREEMPTED);
         }
         return isTooMany(vip, holder, others) ? Optional.of(TransitionReason.REBALANCED) : Optional.empty();
     }
 
-    /**
-     * Whether the holder keeps the VIP whatever other candidates there are. This is the usual case, and saves looking
-     * at them.
-     */
+    /** Whether the holder keeps the VIP regardless of other candidates. This is the common case, and avoids evaluating them. */
     private boolean isContent(Vip vip, Member holder) {
         return vip.target().isEmpty()
                 && !holder.leaving()
@@ -315,7 +313,7 @@ public final class PlacementPlanner {
                 });
     }
 
-    /** Whether another candidate has at least two VIPs fewer, and the VIP may move now. */
+    /** Whether another candidate has at least two fewer VIPs, and the VIP may move now. */
     private boolean isTooMany(Vip vip, Member holder, SortedSet<NodeId> others) {
         int together = Math.max(state.rebalancing(), state.keptEven());
         if (together == 0) {
@@ -347,12 +345,11 @@ public final class PlacementPlanner {
                 .isPresent();
         Comparator<NodeId> askedFor =
                 first(node -> vip.target().filter(node::equals).isPresent());
-        // The former holder may have stopped being eligible without the leader knowing it yet.
+        // The former holder may have become ineligible without the leader knowing yet.
         Comparator<NodeId> notTakenAway =
                 first(node -> !(takenAway && former.filter(node::equals).isPresent()));
         Comparator<NodeId> notCutOff = first(node -> reach(node, vip) != SegmentState.CUT_OFF);
-        // Nodes begin to watch the segment of a new definition one after the other, which says nothing against the
-        // last.
+        // Nodes start monitoring a new definition's segment at different times, so do not penalize the last one.
         boolean redefined = reason(vip) == TransitionReason.VIP_CHANGED;
         Comparator<NodeId> connected = first(node -> former.isEmpty() || redefined || isConnected(node, vip));
         Comparator<NodeId> trusted = first(node -> isTrusted(node, vip));
@@ -395,7 +392,7 @@ public final class PlacementPlanner {
         return eligibility.isNew(vip) || eligibility.eligibleFor(best, vip).compareTo(FIRST_REPORTS) < 0;
     }
 
-    /** Why a node must give up a VIP that it holds, by its own report. Without its interface, it does so by itself. */
+    /** Why a node must release a VIP, according to its own report. A node that loses its interface releases the VIP by itself. */
     private Optional<TransitionReason> failure(NodeId node, Vip vip) {
         return eligibility.reported(node, vip).flatMap(obstacle -> switch (obstacle) {
             case UNHEALTHY -> Optional.of(TransitionReason.UNHEALTHY);
@@ -409,8 +406,8 @@ public final class PlacementPlanner {
     }
 
     /**
-     * Whether the node gets answers on the VIP's segments, or no node does and nothing speaks against this one. A leader that has
-     * restarted may know only from the log that the VIP had to leave it.
+     * Whether the node gets answers on the VIP's segments, or no node does and there is no evidence against this one. A leader
+     * that has restarted may know only from the log that the VIP had to move off the node.
      */
     private boolean isConnected(NodeId node, Vip vip) {
         return switch (reach(node, vip)) {
@@ -424,7 +421,7 @@ public final class PlacementPlanner {
         };
     }
 
-    /** Whether a VIP that is served may be moved to the node. */
+    /** Whether a VIP that is currently served may be moved to the node. */
     private boolean isReliable(NodeId node, Vip vip) {
         return isTrusted(node, vip) && isConnected(node, vip) && reach(node, vip) != SegmentState.ISOLATED;
     }
@@ -437,7 +434,7 @@ public final class PlacementPlanner {
         return reports(node, vip, Obstacle.PROVIDER_FAILING);
     }
 
-    /** Whether the definition allows this holder. If not, it must give the VIP up even if no other node can hold it. */
+    /** Whether the definition allows this holder. If not, the holder must release the VIP even if no other node can hold it. */
     private boolean isAllowed(Vip vip, Member holder) {
         return vip.definition().selects(holder.name(), holder.labels())
                 && !reports(holder.id(), vip, Obstacle.OTHER_TIMING);
@@ -447,7 +444,7 @@ public final class PlacementPlanner {
         return eligibility.reported(node, vip).equals(Optional.of(obstacle));
     }
 
-    /** Sorts nodes for which the condition holds first. */
+    /** Sorts the nodes that match the predicate first. */
     private static Comparator<NodeId> first(Predicate<NodeId> holds) {
         return Comparator.comparing(node -> !holds.test(node));
     }

@@ -1,9 +1,9 @@
 /**
- * Which machine should have a VIP. {@link PlacementPlanner} decides, and {@link LeaderController} proposes its plan in the
- * same log entry that ends a session.
+ * Decides which machine holds each VIP. {@link PlacementPlanner} computes a plan, and {@link LeaderController} proposes the plan
+ * in the same log entry that ends a session.
  *
- * <p>A node that wrongly believes that it leads does no harm: it can only ask voters and propose commands, and both
- * refuse whatever would be unsafe.
+ * <p>A node that wrongly believes that it leads does no harm: it can only send requests to voters and propose commands, and the
+ * voters and the state machine reject anything unsafe.
  */
 @NullMarked
 package dev.quorumvip.agent.placement;

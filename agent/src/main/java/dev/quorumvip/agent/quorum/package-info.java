@@ -1,4 +1,4 @@
-/** Who may act until when, and who is a member: leases, sessions, founding and membership. */
+/** Leases, sessions, founding and membership: which nodes are members, and which may act until when. */
 @NullMarked
 package dev.quorumvip.agent.quorum;
 

@@ -17,22 +17,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the commands of several REST clients into one log entry. Commands that arrive while an entry is being committed
- * wait for the next one, because each entry costs every node one write to disk, however many commands it has. After an
- * entry with several commands, the next one waits a moment longer, so that clients that continue immediately can join
- * it.
+ * Batches the commands of several REST clients into one log entry. Commands that arrive while an entry is being committed wait
+ * for the next entry, because each entry costs every node one disk write, regardless of its number of commands. After an entry
+ * with several commands, the next one is delayed briefly, so that the clients' follow-up commands can join it.
  *
- * <p>Safe for use by several threads. How many wait is bounded by how many requests are served at a time.
+ * <p>Thread-safe. The queue is bounded by the number of concurrent requests.
  */
 public final class GatheredProposals {
-    /** The size at which an entry is full. It may have 128 KiB, and a single definition half of that. */
+    /** The size at which an entry is full. The hard limit is 128 KiB, and a single definition may take half of that. */
     static final int ENTRY_BYTES = 64 * 1024;
 
     private static final Duration MOMENT = Duration.ofMillis(50);
 
     /**
-     * The pause for each command of a burst: at most 100 changes a second. Faster ones fill the heap with garbage, and on busy cores
-     * its collection outlasts a lease.
+     * The delay per command of a burst, which limits the rate to 100 changes a second. A higher rate fills the heap with garbage,
+     * and on busy cores the collection outlasts a lease.
      */
     static final Duration PACE = Duration.ofMillis(10);
 
@@ -75,7 +74,7 @@ public final class GatheredProposals {
         }
     }
 
-    /** The next entry; empty if no command waits or an entry is being committed. */
+    /** The next entry; empty if no command is queued or an entry is being committed. */
     private List<Wanted> take() {
         List<Wanted> entry = new ArrayList<>();
         synchronized (waiting) {

@@ -28,22 +28,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@link Consensus} by an Apache Ratis peer in this process.
+ * Implements {@link Consensus} with an in-process Apache Ratis peer.
  *
- * <p>Every member runs a peer. One that is no voter waits with an empty log and sends its proposals to the voters; the
- * leader adds it with {@link #changeRaftMembers} when it becomes one. After its removal from the group a peer cannot be
- * used again: its node closes this object and creates another with the next incarnation.
+ * <p>Every member runs a peer. A non-voter's peer waits with an empty log and forwards its proposals to the voters. The leader
+ * adds the peer with {@link #changeRaftMembers} when the member becomes a voter. A peer that was removed from the group cannot be
+ * reused: its node closes this object and creates another with the next incarnation.
  */
 public final class RatisConsensus implements Consensus {
     private static final Logger log = LoggerFactory.getLogger(RatisConsensus.class);
 
-    /** A founder needs no vote but its own. */
+    /** The timeout for founding. A founder needs only its own vote. */
     private static final Duration FOUNDING = Duration.ofSeconds(10);
 
-    /** From this level on, all followers take the leader's answers to renewals for heartbeats. */
+    /** From this level on, all followers treat the leader's answers to renewals as heartbeats. */
     private static final FeatureLevel RENEWALS_COUNT = new FeatureLevel(2);
 
-    /** The other peers may have heard the leader a little later than this one. */
+    /** The other peers may have heard from the leader a little later than this one. */
     private static final Duration HEARD_LATER = Duration.ofMillis(10);
 
     private static final Duration CLOSING = Duration.ofSeconds(5);
@@ -72,10 +72,9 @@ public final class RatisConsensus implements Consensus {
     }
 
     /**
-     * Starts the peer. Call it only once. A founder leads when this returns.
+     * Starts the peer. Call only once. A founder is the leader when this returns.
      *
-     * @throws ConsensusFailure if the port is taken, or the Raft log cannot be used: locked, damaged, gone, not
-     *     writable
+     * @throws ConsensusFailure if the port is in use, or the Raft log is locked, damaged, missing or not writable
      */
     public void start() throws ConsensusFailure {
         directory.prepare();
@@ -113,8 +112,8 @@ public final class RatisConsensus implements Consensus {
     }
 
     /**
-     * The former peer may still write there: one that was removed from its group closes itself, on a thread that nobody
-     * waits for, and applies all committed entries first.
+     * Deletes older Raft logs. This can fail while the previous peer still writes there: a removed peer closes itself
+     * asynchronously, and applies all committed entries first.
      */
     private void removeOlder() {
         try {
@@ -138,10 +137,10 @@ public final class RatisConsensus implements Consensus {
     }
 
     /**
-     * Tells what happened before the snapshot that this peer started with, as far as its disk has the entries.
+     * Replays the entries that precede this peer's initial snapshot, as far as they are still on disk.
      *
-     * @param entry is told the state before and after each entry
-     * @return the index before the first entry told
+     * @param entry receives the state before and after each entry
+     * @return the index before the first replayed entry
      * @throws IOException if the disk cannot be read, or the peer has been closed
      */
     public long applyEarlier(BiConsumer<ClusterState, Applied> entry) throws IOException {
@@ -206,7 +205,7 @@ public final class RatisConsensus implements Consensus {
         if (left.isPositive()) {
             return left;
         }
-        // One at a time: each needs Ratis' lock, and may wait for it while the disk hangs.
+        // Start one election at a time: each needs Ratis' lock, and may block on it while the disk hangs.
         if (startsElection.compareAndSet(false, true)) {
             Thread.ofVirtual().name("raft-election").start(() -> startElection(timeouts));
         }
@@ -282,7 +281,9 @@ public final class RatisConsensus implements Consensus {
         return now;
     }
 
-    /** Waits until the leader has answered this peer's proposals and queries, or the time is up. Closing fails the rest. */
+    /**
+     * Waits until the leader has answered this peer's proposals and queries, or until the timeout. Closing fails any that remain.
+     */
     public void awaitAnswers(Duration limit) {
         try {
             running().calls().awaitAnswers(limit);
@@ -303,13 +304,16 @@ public final class RatisConsensus implements Consensus {
         }
     }
 
-    /** Ratis takes up to a second to close its log. All that this peer has promised to others is on disk before. */
+    /**
+     * Closes without waiting, because Ratis takes up to a second to close its log. Everything that this peer has acknowledged is
+     * already on disk.
+     */
     @Override
     public void closeForExit() {
         beginClosing();
     }
 
-    /** Returns the thread that closes Ratis, or null if that was never started. */
+    /** Returns the thread that closes Ratis, or null if Ratis was never started. */
     private @Nullable Thread beginClosing() {
         events.mute();
         writes.close();

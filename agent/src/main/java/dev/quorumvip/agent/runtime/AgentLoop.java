@@ -24,25 +24,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single thread that owns the agent's state. All other threads pass it their work.
+ * The single thread that owns the agent's state. All other threads submit tasks to it.
  *
- * <p>The length of its queue is limited. When it is full, {@link #offer} drops work, which is for datagrams that will
- * be repeated, and {@link #ask} fails immediately, which is for requests of users. A {@link Signal} and a {@link
- * #deliver}ed outcome are never lost.
+ * <p>The queue is bounded. When it is full, {@link #offer} drops the task, which suits datagrams that will be resent, and
+ * {@link #ask} fails immediately, which suits user requests. A {@link Signal} and a {@link #deliver}ed outcome are never lost.
  *
- * <p>{@linkplain #offerUrgent Urgent work} runs between any two other pieces of work. So it waits for one of them, however
- * many there are.
+ * <p>{@linkplain #offerUrgent Urgent work} runs between any two other tasks, so it waits for at most one of them, regardless of
+ * the queue length.
  *
- * <p>While a piece of work waits for the kernel, a {@link StandIn} runs urgent work and all other {@link LeaseWork}.
+ * <p>While a task is blocked in a kernel call, a {@link StandIn} runs urgent work and all other {@link LeaseWork}.
  */
 public final class AgentLoop implements AutoCloseable {
-    /** Enough for some seconds of a large cluster's datagrams. */
+    /** Enough for a few seconds of a large cluster's datagrams. */
     private static final int QUEUE_CAPACITY = 8_192;
 
-    /** After this many urgent pieces another one runs, so that a flood of them cannot hold up a lease's deadline. */
+    /** After this many consecutive urgent tasks, other work runs, so that a flood cannot delay a lease's deadline. */
     static final int URGENT_IN_A_ROW = 64;
 
-    /** How long the loop sleeps at most while work waits {@linkplain #whenAwakeAfter for it to be awake}. */
+    /** The longest sleep while a task is waiting {@linkplain #whenAwakeAfter for the loop to wake up}. */
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(250);
 
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
@@ -59,12 +58,16 @@ public final class AgentLoop implements AutoCloseable {
     private volatile boolean closed;
     private Optional<Duration> waited = Optional.empty();
 
-    /** @param faults is given any exception of the work. The loop's state may be wrong after that */
+    /**
+     * @param faults receives any exception from a task. The loop's state may be inconsistent after that
+     */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults) {
         this(name, clock, faults, Thread::new);
     }
 
-    /** @param threads makes the loop's thread */
+    /**
+     * @param threads creates the loop's thread
+     */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults, ThreadFactory threads) {
         this.clock = clock;
         this.faults = faults;
@@ -86,12 +89,12 @@ public final class AgentLoop implements AutoCloseable {
         return clock.nanos();
     }
 
-    /** Runs work that may be dropped. Returns false if it was. */
+    /** Queues a task that may be dropped. Returns false if it was dropped. */
     public boolean offer(Runnable work) {
         return offerTo(queue, work);
     }
 
-    /** The same for work that a lease depends on. It overtakes all other work. */
+    /** Like {@code offer}, for a task that a lease depends on. It takes priority over all other tasks. */
     public boolean offerUrgent(LeaseWork work) {
         boolean taken = offerTo(urgent, work);
         if (taken) {
@@ -108,20 +111,20 @@ public final class AgentLoop implements AutoCloseable {
         return taken;
     }
 
-    /** If the queue is full, the loop is awake already. */
+    /** Wakes the loop. If the queue is full, the loop is already awake. */
     private void wakeUp() {
         queue.offer((LeaseWork) () -> {});
     }
 
-    /** Runs the outcome of something that the loop itself has started. It is never dropped, and runs before queued work. */
+    /** Queues the completion of work that the loop itself started. It is never dropped, and runs before other queued tasks. */
     public void deliver(Runnable outcome) {
         completions.add(outcome);
         wakeUp();
     }
 
     /**
-     * Reads the loop's state. The result fails immediately if the queue is full or the loop has ended, and with any
-     * exception of the question.
+     * Runs a query on the loop. The result fails immediately if the queue is full or the loop has stopped. It also fails with any
+     * exception that the query throws.
      */
     public <T> CompletableFuture<T> ask(Supplier<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
@@ -131,8 +134,8 @@ public final class AgentLoop implements AutoCloseable {
         return answer;
     }
 
-    /** The same for a question whose answer comes later. */
-    @SuppressWarnings("FutureReturnValueIgnored") // it is what this returns
+    /** Like {@code ask}, for a query with an asynchronous result. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the future is returned
     public <T> CompletableFuture<T> askForLater(Supplier<CompletableFuture<T>> question) {
         return ask(question).thenCompose(answer -> answer);
     }
@@ -144,7 +147,7 @@ public final class AgentLoop implements AutoCloseable {
         var unused = future.whenComplete((result, failure) -> deliver(() -> then.accept(result, failure)));
     }
 
-    /** Answers a question. An exception goes to the caller, and the loop continues. */
+    /** Runs a query. An exception is passed to the caller, and the loop continues. */
     private static <T> void answerWith(CompletableFuture<T> answer, Supplier<T> question) {
         try {
             answer.complete(question.get());
@@ -160,7 +163,7 @@ public final class AgentLoop implements AutoCloseable {
         return signal;
     }
 
-    /** Runs {@code work} as soon as the clock has this reading: now, if it has passed. Call it only on the loop's thread. */
+    /** Runs {@code work} when the clock reaches {@code nanos}, or now if that has passed. Must be called on the loop. */
     public void at(long nanos, LeaseWork work) {
         long left = nanos - clock.nanos();
         if (left <= 0) {
@@ -170,27 +173,27 @@ public final class AgentLoop implements AutoCloseable {
         }
     }
 
-    /** Runs {@code work} once after {@code delay}. Call it only on the loop's thread. */
+    /** Runs {@code work} once after {@code delay}. Must be called on the loop. */
     public void after(Duration delay, Runnable work) {
         startTimer(delay, work);
     }
 
     /**
-     * Runs {@code work} once when {@code delay} has passed and the loop is awake for something else, at most 250 ms later.
-     * Waking up costs more than most work. Call it only on the loop's thread.
+     * Runs {@code work} once, the next time the loop is awake after {@code delay}, and at most 250 ms late. A wake-up costs more
+     * than most tasks. Must be called on the loop.
      */
     public void whenAwakeAfter(Duration delay, Runnable work) {
         patient.add(timer(delay, work));
     }
 
-    /** Like {@link #after}; the result is for {@link #cancel}. */
+    /** Like {@link #after}; the result can be passed to {@link #cancel}. */
     Timer startTimer(Duration delay, Runnable work) {
         Timer timer = timer(delay, work);
         timers.add(timer);
         return timer;
     }
 
-    /** In nanoseconds; negative if it is overdue. */
+    /** The nanoseconds until the timer is due; negative if it is overdue. */
     long until(Timer timer) {
         return timer.order - (clock.nanos() - origin);
     }
@@ -204,8 +207,8 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     /**
-     * Runs {@code work} now, and then again and again {@linkplain #whenAwakeAfter when the loop is awake} after
-     * {@code interval}, counted from its last run. Call it only on the loop's thread.
+     * Runs {@code work} now, and then repeatedly {@linkplain #whenAwakeAfter when the loop is awake} after {@code interval},
+     * counted from its last run. Must be called on the loop.
      */
     public void every(Duration interval, Runnable work) {
         work.run();
@@ -216,12 +219,12 @@ public final class AgentLoop implements AutoCloseable {
         return queue.size();
     }
 
-    /** How many pieces of work were dropped because the queue was full. */
+    /** The number of tasks that were dropped because the queue was full. */
     public long dropped() {
         return dropped.get();
     }
 
-    /** Ends the loop. Waits for the current work, at most two seconds. */
+    /** Stops the loop. Waits at most two seconds for the current task. */
     @Override
     public void close() {
         closed = true;
@@ -250,10 +253,10 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     /**
-     * Runs the work that has queued up during a turn, before signals run again. With many VIPs a signal takes tens of
-     * milliseconds and is raised all the time. With one piece after each, the queue would grow for seconds.
+     * Runs the tasks that were queued during a turn, before signals run again. With many VIPs, a signal takes tens of
+     * milliseconds and is raised constantly. If only one task ran after each signal, the queue would grow for seconds.
      *
-     * <p>The last piece stays in the queue, so that the next turn follows at once.
+     * <p>The last task stays in the queue, so that the next turn follows immediately.
      */
     private void catchUp() {
         for (int waiting = queue.size(); waiting > 1 && !closed; waiting--) {
@@ -286,7 +289,7 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     /**
-     * Runs the {@link LeaseWork} that is due. Call it only while the loop's own thread waits in a call to the kernel.
+     * Runs the {@link LeaseWork} that is due. Call only while the loop's own thread is blocked in a kernel call.
      *
      * @param duration how long that call has taken so far
      */
@@ -316,12 +319,12 @@ public final class AgentLoop implements AutoCloseable {
         }
     }
 
-    /** For how long other work has been waiting for the kernel. Empty unless the current work runs in the middle of that. */
+    /** How long the loop's thread has been blocked in a kernel call. Empty unless the current task runs during such a call. */
     public Optional<Duration> waited() {
         return waited;
     }
 
-    /** Runs {@code work} now or, if other work waits for the kernel, after that work has ended. */
+    /** Runs {@code work} now or, if another task is blocked in a kernel call, after that task has finished. */
     public void unlessWaiting(Runnable work) {
         if (waited.isPresent()) {
             deliver(work);
@@ -365,7 +368,7 @@ public final class AgentLoop implements AutoCloseable {
         return next == null ? longest : Math.clamp(until(next), 0, longest);
     }
 
-    /** Work that waits for its time. Two are never equal. */
+    /** A scheduled task. Timers are compared by identity. */
     static final class Timer {
         private static final Comparator<Timer> EARLIEST_FIRST = Comparator.comparingLong(timer -> timer.order);
 
@@ -387,10 +390,7 @@ public final class AgentLoop implements AutoCloseable {
             this.work = work;
         }
 
-        /**
-         * Makes the loop run the work soon. If it is raised several times before that, the work runs once. Any thread
-         * may call it, and it never waits.
-         */
+        /** Schedules the work to run soon. Several calls before it runs are coalesced. Thread-safe and non-blocking. */
         public void raise() {
             if (raised.compareAndSet(false, true)) {
                 wakeUp();

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the agent after an internal error: stops its loop, removes all of the agent's addresses, and then ends the
- * process. Only the first error is logged. Threads with later ones wait here for the end, because they could otherwise
- * report to the leader that an address was removed although it was not.
+ * Terminates the agent after an internal error: stops the loop, removes all of the agent's addresses, and exits. Only the first
+ * error is logged. Threads with later errors block here until the exit, because they could otherwise wrongly report to the leader
+ * that an address was removed.
  */
 public final class FaultHandler {
     /** The exit status of an agent that could not continue. */
@@ -20,7 +20,7 @@ public final class FaultHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(FaultHandler.class);
 
-    /** After this time, a thread with a later error ends the process, because the first one may be stuck. */
+    /** After this time, a thread with a later error exits the process, because the first thread may be stuck. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Consumer<Consumer<Exception>> removeAddresses;
@@ -31,8 +31,8 @@ public final class FaultHandler {
 
     /**
      * @param removeAddresses removes all of the agent's addresses, and reports each failure to its argument
-     * @param stopLoop ends the agent's loop, which would add the addresses again
-     * @param exit ends the process, without shutdown hooks
+     * @param stopLoop stops the agent's loop, which would add the addresses again
+     * @param exit exits the process without running shutdown hooks
      */
     public FaultHandler(Consumer<Consumer<Exception>> removeAddresses, Runnable stopLoop, IntConsumer exit) {
         this.removeAddresses = removeAddresses;
@@ -40,7 +40,7 @@ public final class FaultHandler {
         this.exit = exit;
     }
 
-    /** Ends the agent. Any thread may call it. It does not return, unless {@code exit} does. */
+    /** Terminates the agent. Thread-safe. Does not return unless {@code exit} does. */
     public void fault(String what, Throwable cause) {
         if (!faulted.compareAndSet(false, true)) {
             awaitEnd();

@@ -7,16 +7,16 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Computes expensive answers one at a time. Threads that wait with the same question share one answer. It is computed after
- * all of them have asked, so it is never stale.
+ * Computes expensive answers one at a time. Threads that are waiting with the same query share one answer, which is computed
+ * after all of them have asked, so it is never stale.
  *
- * <p>With many VIPs, a view of the cluster takes the agent's loop tens of milliseconds. Without turns, a handover would
- * wait behind one view for each client.
+ * <p>With many VIPs, a view of the cluster takes the agent's loop tens of milliseconds. Without this class, a handover would wait
+ * behind one view for each client.
  */
 public final class SharedAnswers<T> {
     private final Lock turn = new ReentrantLock(true);
 
-    /** For each question, where the threads that wait now will find their answer. */
+    /** For each query, the slot in which the currently waiting threads will find their answer. */
     private final Map<String, AtomicReference<T>> waiting = new ConcurrentHashMap<>();
 
     /** Computes an answer. */
@@ -25,7 +25,7 @@ public final class SharedAnswers<T> {
         T answer() throws E;
     }
 
-    /** An exception of {@code source} is not shared: the next thread tries again. */
+    /** Returns the answer to a query. An exception from {@code source} is not shared: the next thread tries again. */
     public <E extends Exception> T get(String question, Source<T, E> source) throws E, InterruptedException {
         AtomicReference<T> shared = waiting.computeIfAbsent(question, first -> new AtomicReference<>());
         turn.lockInterruptibly();

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * packets, but never makes a second machine answer. All methods are called on the agent's loop.
  */
 public interface Advertiser {
-    /** Receives what an advertiser finds out by itself. Call it on the agent's loop. */
+    /** Receives an advertiser's notifications. Must be called on the agent's loop. */
     interface Listener {
         /** The result of {@link Advertiser#confirmed} or {@link Advertiser#inability} has changed. */
         void changed();
@@ -38,7 +38,7 @@ public interface Advertiser {
         Advertiser create(Listener listener, Advertiser layer2);
     }
 
-    /** Why this machine cannot advertise such a VIP now. It is not assigned to this node then. */
+    /** Why this machine cannot advertise such a VIP now. Such a VIP is not assigned to this node. */
     default Optional<InabilityReason> inability(VipDefinition vip) {
         return Optional.empty();
     }
@@ -49,7 +49,7 @@ public interface Advertiser {
     }
 
     /**
-     * Starts to advertise a VIP that has just been bound, or has changed under its grant.
+     * Starts advertising a VIP that has just been bound, or has changed under its grant.
      *
      * @param schedule the current schedule; the definition may change while the VIP is held
      * @param advertised runs once, when the first advertisement has been sent
@@ -65,10 +65,10 @@ public interface Advertiser {
     }
 
     /**
-     * These VIPs are about to be withdrawn for a planned move. The advertiser may keep their traffic from being refused until the
+     * Prepares to withdraw these VIPs for a planned move. The advertiser may keep their traffic from being refused until the
      * successor attracts it.
      *
-     * @param then runs on the loop when this and all earlier handovers need the agent no longer, within a second
+     * @param then runs on the loop within a second, once this and all earlier handovers no longer need the agent
      */
     default void handOver(Collection<GrantNumber> grants, Runnable then) {
         then.run();
@@ -76,12 +76,12 @@ public interface Advertiser {
 
     void withdraw(HeldVip held);
 
-    /** Runs {@code then} on the loop once the withdrawal has ended, within a limited time. The release waits for that. */
+    /** Runs {@code then} on the loop once the withdrawal has finished, within a bounded time. The release waits for that. */
     default void afterWithdrawal(GrantNumber grant, Runnable then) {
         then.run();
     }
 
-    /** The schedules may have changed. */
+    /** Called when the schedules may have changed. */
     default void reschedule() {}
 
     /**
@@ -93,19 +93,19 @@ public interface Advertiser {
         return OptionalLong.empty();
     }
 
-    /** An interface or an address has changed. */
+    /** Called when an interface or an address has changed. */
     default void observe(NetworkEvent event) {}
 
-    /** This node's replica has applied new entries. */
+    /** Called when this node's replica has applied new entries. */
     default void observe(ClusterState state) {}
 
     /**
-     * Definitions have changed.
+     * Called when definitions have changed.
      *
-     * @param own those of the VIPs that this node may hold
+     * @param own the definitions of the VIPs that this node may hold
      */
     default void defined(Collection<VipDefinition> own, Map<String, VipDefinition> all) {}
 
-    /** From now on, this node holds exactly these VIPs. */
+    /** Sets the VIPs that this node holds. */
     default void holds(Collection<HeldVip> held) {}
 }

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Passes each VIP to the advertiser that its definition names. If that changes, a held VIP stays bound and goes to the new one.
+ * Dispatches each VIP to the advertiser that its definition selects. If the selection changes, a held VIP stays bound and moves
+ * to the new advertiser.
  *
  * <p>An assignment may arrive before its definition, but only for layer 2: any other VIP is assigned only to nodes that have
  * reported that they can advertise it.
@@ -51,7 +52,9 @@ public final class Advertisers implements Advertiser {
     private boolean splitOutdated;
     private boolean modesOutdated;
 
-    /** @param others the modes besides layer 2 that this machine has */
+    /**
+     * @param others the modes besides layer 2 that this machine supports
+     */
     public Advertisers(Advertiser layer2, Map<Advertise, Factory> others, Listener listener) {
         this.layer2 = layer2;
         this.listener = listener;
@@ -172,7 +175,7 @@ public final class Advertisers implements Advertiser {
         byMode.values().forEach(Advertiser::reschedule);
     }
 
-    /** VIPs change their advertiser here, because this is called only while the node may advertise. */
+    /** Also switches VIPs to their new advertiser, because this is called only while the node may advertise. */
     @Override
     public OptionalLong tick() {
         if (modesOutdated) {

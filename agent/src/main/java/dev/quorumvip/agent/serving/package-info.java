@@ -1,4 +1,4 @@
-/** A VIP on this machine: its fence, address, advertisement and hooks. */
+/** Serves VIPs on this machine: fencing, addresses, advertisement and hooks. */
 @NullMarked
 package dev.quorumvip.agent.serving;
 

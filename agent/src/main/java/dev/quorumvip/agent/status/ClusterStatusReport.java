@@ -51,20 +51,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports where each VIP is and the state of each member, as far as this node can be sure.
  *
- * <p>The log tells who may hold a VIP; the holder's renewals tell that it does. Both count only while a majority of
- * voters answers this node and its log is up to date.
+ * <p>The log records which node may hold a VIP, and that node's renewals confirm that it does. Both are trusted only while a
+ * majority of voters answers this node and its log is up to date.
  *
- * @param heardSpan a node heard within it counts as alive
+ * @param heardSpan a node heard from within this time counts as alive
  */
 public record ClusterStatusReport(NodeId self, Consensus consensus, Duration heardSpan) {
     /**
-     * The cluster as one node sees it. Non-voters ask the leader for it. The two may run different releases.
+     * The cluster as one node sees it. Non-voters fetch this view from the leader, which may run a different release.
      *
      * @param featureLevel null from a leader of 0.1.0
-     * @param logIndex the last entry of the log that it contains; 0 from a leader of 0.1.0
+     * @param logIndex the last log entry that the view reflects; 0 from a leader of 0.1.0
      * @param failureTolerance null without a quorum, and from a leader before 0.3.0
      * @param blockedPorts null while a new member is being tested, and from a leader before 0.3.0
-     * @param reported the findings of the members that answer, each with the member as its subject; null from a leader before 0.3.0
+     * @param reported the findings of the members that answer, each with the member as its subject; null from a leader before
+     *     0.3.0
      */
     public record View(
             List<VipStatus> vips,
@@ -75,7 +76,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
             @Nullable FailureTolerance failureTolerance,
             @Nullable List<BlockedPort> blockedPorts,
             @Nullable List<Finding> reported) {
-        /** A view that says nothing about the health of the quorum. */
+        /** A view without information about the quorum's health. */
         public View(
                 List<VipStatus> vips,
                 List<MemberStatus> members,
@@ -104,7 +105,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
             return new View(others, members, rebalancing, featureLevel, logIndex);
         }
 
-        /** The same view, in which the named VIPs are marked as kept without a quorum. */
+        /** Returns a copy with the named VIPs marked as kept without a quorum. */
         public View keeping(Set<String> kept) {
             return kept.isEmpty()
                     ? this
@@ -135,7 +136,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .isPresent();
     }
 
-    /** The view of this node's own replica; from the loop's thread. */
+    /** Builds the view from this node's own replica. Must be called on the loop. */
     public View view(MemberFacts cluster, long now) {
         Consensus.Applied applied = consensus.applied();
         ClusterState state = applied.state();
@@ -163,7 +164,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 .toList();
     }
 
-    /** The view's members alone, which are few. */
+    /** Builds only the members of the view, which is cheap. */
     public List<MemberStatus> members(MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
@@ -172,7 +173,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 .toList();
     }
 
-    /** The view's VIP of this name alone. */
+    /** Builds only the named VIP of the view. */
     public Optional<VipStatus> vip(String name, MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
@@ -304,7 +305,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .orElse(null));
     }
 
-    /** What the segment has answered about the VIP's addresses, judged by who holds it now: it may have moved since. */
+    /** The probe results for the VIP's addresses, evaluated against its current holder, because the VIP may have moved since. */
     private List<SightingStatus> seen(Vip vip, ClusterState state, MemberFacts cluster, long now) {
         Set<MacAddress> holder = vip.holder()
                 .flatMap(state::member)

@@ -37,7 +37,7 @@ public final class Diagnosis {
     private Diagnosis() {}
 
     /**
-     * The status with its verdict.
+     * Returns the status with its verdict.
      *
      * @param reported the members' own findings, each with the member's name as its subject
      */
@@ -63,14 +63,17 @@ public final class Diagnosis {
         findings.addAll(ofMachines);
         findings.addAll(ofCluster(status));
         findings.replaceAll(finding -> blamingCpu(finding, reported));
-        // Without a quorum, whatever else is known may be outdated.
+        // Without a quorum, all other findings may be outdated.
         findings.sort(Comparator.comparing(Finding::severity)
                 .reversed()
                 .thenComparing(finding -> !FindingCode.NO_QUORUM.matches(finding)));
         return status.withVerdict(verdict(status, findings, ofMachines), findings);
     }
 
-    /** The status itself if it has a verdict. That of an agent before 0.3.0 gets one here, with its warnings as findings. */
+    /**
+     * Returns the status unchanged if it has a verdict. The status of an agent before 0.3.0 gets a verdict here, with its
+     * warnings as findings.
+     */
     public static NodeStatus ensured(NodeStatus status) {
         if (status.verdict() != null && status.findings() != null) {
             return status;
@@ -115,7 +118,7 @@ public final class Diagnosis {
         return status.state() == MembershipState.MEMBER && status.quorum().state() == QuorumState.CONFIRMED;
     }
 
-    /** For an agent that does not say itself why it confirms nothing. */
+    /** The fallback finding for an agent that does not report why its status is unconfirmed. */
     private static Finding unconfirmed(NodeStatus status) {
         String node = status.node().name();
         return Catalogue.describe(
@@ -153,7 +156,7 @@ public final class Diagnosis {
         return starved ? Catalogue.causedByCpu(finding) : finding;
     }
 
-    /** A kernel setting that would silence a VIP is a risk on a standby, and an outage on the holder. */
+    /** A kernel setting that would block a VIP is a risk on a standby, and an outage on the holder. */
     private static Finding onHolder(Finding finding, NodeStatus status) {
         boolean outage = FindingCode.SYSCTL_BLOCKS_VIP.matches(finding)
                 && status.vips().stream()
@@ -172,7 +175,7 @@ public final class Diagnosis {
                 : finding;
     }
 
-    /** Machines with the same finding share one. */
+    /** Merges identical findings of different machines. */
     private static List<Finding> merged(List<Finding> reported) {
         Map<Finding, List<Finding>> alike = reported.stream()
                 .collect(Collectors.groupingBy(

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one agent, open and locked.
+ * An agent's open and locked data directory.
  *
- * <p>In a new directory, {@link #open} writes the identity first, then all records that always exist, and the boot
- * counter last. After a crash in between, the next open completes this. Once the boot counter exists, a missing record
- * means that it was deleted, and the directory is corrupt.
+ * <p>In a new directory, {@link #open} writes the identity first, then all records that always exist, and the boot counter last.
+ * After a crash in between, the next open completes the initialization. Once the boot counter exists, a missing record means that
+ * it was deleted, and the directory is corrupt.
  *
  * <p>After {@link #giveUp}, the next open creates a new node in the directory.
  */
@@ -58,13 +58,13 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory and counts this boot. If the directory does not exist, it is created with its parents and
+     * Opens the directory and increments the boot counter. If the directory does not exist, it is created with its parents and
      * mode 0700. When this returns, the identity and the new boot count are on disk, and all records have been read.
      *
-     * @param random for the identity of a new node. It must be a secure one, so that no other machine gets the same
+     * @param random generates the identity of a new node. It must be cryptographically secure, so that identities are unique
      * @param clock the wall clock, for the identity's date
-     * @throws StorageException if another agent has it open ({@code LOCKED}), or it cannot be used. Its records are then
-     *     unchanged
+     * @throws StorageException if another agent has the directory open ({@code LOCKED}), or the directory is unusable. The
+     *     records are then unchanged
      */
     public static DataDirectory open(Path path, RandomGenerator random, InstantSource clock) {
         Path directory = create(path);
@@ -112,8 +112,8 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * The addresses of a member and of its cluster's voters.
      *
-     * @param own its cluster port; empty if that is not known
-     * @param voters the voters' cluster ports, including its own if it is one
+     * @param own the member's cluster address; empty if unknown
+     * @param voters the voters' cluster addresses, including the member's own if it votes
      */
     public record Whereabouts(Optional<ClusterAddress> own, List<ClusterAddress> voters) {
         public Whereabouts {
@@ -122,7 +122,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * What the directory at {@code path} knows about its node's cluster; empty if the node is in none. Does not open
+     * Reads the cluster addresses stored in the directory at {@code path}; empty if its node is not in a cluster. Does not open
      * the directory.
      */
     public static Optional<Whereabouts> whereabouts(Path path) {
@@ -151,7 +151,7 @@ public final class DataDirectory implements AutoCloseable {
         return records.identity().value().orElseThrow();
     }
 
-    /** How often an agent has started on this directory, including this start. */
+    /** How many times an agent has started on this directory, including this start. */
     public long boot() {
         return records.bootCounter().value().orElseThrow().count();
     }
@@ -180,17 +180,17 @@ public final class DataDirectory implements AutoCloseable {
         return records.bound();
     }
 
-    /** The instruction by which this node gets into a cluster; without a value until it has one. */
+    /** The instruction to found or join a cluster; without a value until the node has received one. */
     public DurableRecord<StoredInstruction> instruction() {
         return records.instruction();
     }
 
-    /** The recoveries that this machine has made or heard of; without a value if there were none. */
+    /** The recoveries that this machine has performed or learned of; without a value if there were none. */
     public DurableRecord<RecoveryRecord> recovery() {
         return recovery;
     }
 
-    /** The copy of the definitions that a node without a log keeps. It may be large, so the first call reads it. */
+    /** The copy of the definitions that a node without a log keeps. It may be large, so it is read lazily. */
     public synchronized DurableRecord<SavedDefinitions> savedDefinitions() {
         if (definitions == null) {
             definitions = RecordSet.definitions(path);
@@ -198,12 +198,12 @@ public final class DataDirectory implements AutoCloseable {
         return definitions;
     }
 
-    /** Reads what the hooks were last told. Call it only once. */
+    /** Reads the state that was last passed to the hooks. Call only once. */
     public HookMemory hookMemory() {
         return new HookRecord(RecordSet.hooks(path));
     }
 
-    /** The node that ran in this directory before, if it belonged to a cluster and was given up. */
+    /** The node that ran in this directory before, if it belonged to a cluster and was abandoned. */
     public Optional<NodeId> former() {
         return records.incarnation().value().map(Incarnation::former).stream()
                 .flatMap(List::stream)
@@ -211,17 +211,17 @@ public final class DataDirectory implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Whether the node of this directory first started at another address than {@code address}. */
+    /** Whether the node of this directory first started at an address other than {@code address}. */
     public boolean hasMovedTo(ClusterAddress address) {
         return birthplace().filter(birthplace -> !birthplace.equals(address)).isPresent();
     }
 
-    /** The cluster port of this node when it first started; empty in a directory from before that was recorded. */
+    /** The cluster address at which this node first started; empty in a directory that predates this record. */
     public Optional<ClusterAddress> birthplace() {
         return records.incarnation().value().map(i -> ClusterAddress.parse(i.address()));
     }
 
-    /** Whether this seems to be the machine on which the agent ran last. */
+    /** Whether this seems to be the machine on which the agent last ran. */
     public boolean knows(MachineMarks machine) {
         return records.machine()
                 .value()
@@ -237,14 +237,14 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The address at which the agent ran last; empty if that was an earlier release, which did not record it. */
+    /** The address at which the agent last ran; empty if that was an earlier release, which did not record it. */
     public Optional<ClusterAddress> lastAddress() {
         return records.machine().value().flatMap(MachineMarks::address);
     }
 
     /**
-     * Records that this node starts for the first time, at {@code address}, unless it has started before. Call it
-     * before this node does anything. Until then, the successor of a former node does not count as existing.
+     * Records that this node starts for the first time, at {@code address}, unless it has started before. Call before this node
+     * does anything. Until then, the successor of a former node does not count as existing.
      */
     public void settleAt(ClusterAddress address) {
         if (records.incarnation().value().isEmpty()) {
@@ -257,8 +257,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Gives up this directory's node. Its records are moved away, and the next {@link #open} creates a new node. That
-     * one has to remove the addresses that this one may have bound. Close the directory afterwards.
+     * Abandons this directory's node. Its records are archived, and the next {@link #open} creates a new node, which must remove
+     * the addresses that this node may have bound. Close the directory afterwards.
      */
     public void giveUp() {
         FormerNode.forget(path);
@@ -266,13 +266,13 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * The same for the directory at {@code path}, without opening it. Any user who may write there can do it: the files
-     * still belong to the directory's owner. Recoveries are forgotten too, so that the new node may join any cluster.
+     * Abandons the node in the directory at {@code path}, without opening it. Any user with write access can do this: the files
+     * still belong to the directory's owner. Also deletes the recovery record, so that the new node may join any cluster.
      *
      * @param first runs under the lock, before anything is changed. Its result is returned
-     * @throws StorageException if an agent runs on it, no agent ever ran on it, or it cannot be read or written
+     * @throws StorageException if an agent is using the directory, no agent has ever used it, or it cannot be read or written
      */
-    @SuppressWarnings("try") // the lock is held, and not used
+    @SuppressWarnings("try") // the lock is only held, never referenced
     public static <T> T reset(Path path, Function<Path, T> first) {
         if (!Files.exists(path.resolve(DirectoryLock.FILE_NAME))) {
             throw new StorageException(path, What.NOT_A_DIRECTORY, "is not the data directory of an agent", null);
@@ -290,7 +290,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The file for the VIP definitions of a node that is given up. No later node moves or deletes it. */
+    /** The file for the VIP definitions of an abandoned node. No later node moves or deletes it. */
     public static Path formerVips(Path directory, NodeId node) {
         return directory.resolve(FormerNode.VIPS_PREFIX + node + ".yaml");
     }

@@ -20,37 +20,36 @@ import java.util.TreeMap;
 import org.slf4j.event.Level;
 
 /**
- * All an agent is told when it starts, valid as a whole.
+ * The agent's validated startup configuration.
  *
- * @param dataDir where the agent keeps what it must not forget
- * @param bindCluster this agent's own address for its peers: TCP for the log, UDP for the leases, one port number
- * @param bindHttp where the REST endpoints listen
- * @param httpAccess who may make changes through them
- * @param iface the interface that carries the VIPs
+ * @param dataDir the directory for the agent's durable state
+ * @param bindCluster the address that peers connect to: TCP for the log and UDP for leases, on the same port
+ * @param bindHttp the listen address of the REST API
+ * @param httpAccess who may make changes through the REST API
+ * @param iface the default interface for VIPs
  * @param join members of a cluster to join, never this agent itself; empty if none were given
- * @param initialPeers the founders of a new cluster, this agent among them; empty if none were given. At most one of
- *     {@code join} and {@code initialPeers} has entries
- * @param awaitFounding whether an agent that belongs to no cluster waits to be told with whom to found one, or which to
- *     join; neither {@code join} nor {@code initialPeers} has entries then
- * @param nodeName this machine's name in status and logs, as {@link dev.quorumvip.agent.model.cluster.NodeName} has it
- * @param labels what VIPs may ask of this node
- * @param zoneLabel the label of members that says in which zone each is, over which voters are spread
- * @param maxVoters how many members vote at most, while this one leads; odd, 1 to 7
- * @param drainOnStop whether a stop counts as a drain, while this one leads
- * @param downgradeWindow until so long after a restart of any member the cluster can go back to the former release, while
- *     this one leads
- * @param allowedCommands what health checks may run
- * @param foundingVips what a cluster begins with that this agent founds
- * @param hooks what this machine runs when VIPs come and go, by name of VIP
- * @param provider the program for VIPs with {@code advertise: provider}; without one, this machine gets none of them
- * @param clusterSecret what the agents of a cluster share; without one, anybody may speak for an agent
- * @param tls where this agent's certificate is, its key, and the CA; empty for REST and Raft in clear
- * @param failoverProfile the profile that {@code timing} started from
- * @param timing lease duration and renewal interval, from the profile or given one by one
- * @param kernelFence whether deadlines are to be kept by the kernel, to the millisecond
- * @param bgpPeers the sessions that this machine needs for routed VIPs
- * @param arpRateLimit the most ARP and neighbor discovery frames a second on each interface; 0 for no limit
- * @param rtPriority 1 to 99 for real-time scheduling of the threads that keep leases, {@value #NO_RT_PRIORITY} for none
+ * @param initialPeers the founders of a new cluster, including this agent; empty if none were given. At most one of {@code join}
+ *     and {@code initialPeers} has entries
+ * @param awaitFounding whether an agent without a cluster waits for an instruction to found or join one. If true, {@code join}
+ *     and {@code initialPeers} are empty
+ * @param nodeName this machine's name in status and logs; see {@link dev.quorumvip.agent.model.cluster.NodeName}
+ * @param labels this node's labels, which the node selectors of VIPs match
+ * @param zoneLabel the label that identifies a member's zone; voters are spread across zones
+ * @param maxVoters the maximum number of voters while this node leads; odd, 1 to 7
+ * @param drainOnStop whether a stop counts as a drain while this node leads
+ * @param downgradeWindow how long a downgrade remains possible after any member restarts, while this node leads
+ * @param allowedCommands the commands that health checks may run
+ * @param foundingVips the initial VIPs of a cluster that this agent founds
+ * @param hooks the programs to run when this machine acquires or loses a VIP, by VIP name
+ * @param provider the program for VIPs with {@code advertise: provider}; without one, this machine cannot hold such VIPs
+ * @param clusterSecret the secret shared by the cluster's agents; without one, anyone can impersonate an agent
+ * @param tls the paths of this agent's certificate, key and CA; empty for plaintext REST and Raft
+ * @param failoverProfile the profile that {@code timing} is based on
+ * @param timing the lease duration and renewal interval, from the profile or set individually
+ * @param kernelFence whether the kernel enforces lease deadlines, with millisecond precision
+ * @param bgpPeers the BGP sessions that this machine needs for routed VIPs
+ * @param arpRateLimit the maximum ARP and neighbor discovery frames per second on each interface; 0 for no limit
+ * @param rtPriority the real-time priority of the lease threads, 1 to 99, or {@value #NO_RT_PRIORITY} for none
  * @param logFormat text or JSON lines
  * @param logLevel the level of the agent's own loggers
  */
@@ -84,7 +83,7 @@ public record AgentConfig(
         LogFormat logFormat,
         Level logLevel) {
 
-    /** The lease's threads are scheduled like all others. */
+    /** Disables real-time scheduling of the lease threads. */
     public static final int NO_RT_PRIORITY = 0;
 
     public AgentConfig {

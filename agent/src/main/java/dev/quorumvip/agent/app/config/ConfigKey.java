@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Every setting of the agent, with its one name in three spellings, YAML key, flag and environment variable, and what the
- * help says of it. To add one, give it a line here, a field in {@link AgentConfig}, and its syntax in {@link Values}.
+ * The agent's settings. Each has a help text, and a name from which its YAML key, flag and environment variable are derived. To
+ * add a setting, add a constant here, a field to {@link AgentConfig}, and its syntax to {@link Values}.
  */
 public enum ConfigKey {
     DATA_DIR(
@@ -110,7 +110,7 @@ public enum ConfigKey {
         this.description = description;
     }
 
-    /** What an environment variable of ours begins with. */
+    /** The prefix of the agent's environment variables. */
     static final String ENVIRONMENT_PREFIX = "QUORUMVIP_";
 
     /** The name in the YAML file and in messages, for example {@code bind-cluster}. */
@@ -130,12 +130,12 @@ public enum ConfigKey {
                 : Optional.empty();
     }
 
-    /** What the help calls the option's value. */
+    /** The placeholder for the option's value in the help. */
     public String parameter() {
         return parameter;
     }
 
-    /** What the help says of it. */
+    /** The setting's help text. */
     public String description() {
         return description;
     }
@@ -145,17 +145,17 @@ public enum ConfigKey {
         return ENVIRONMENT_PREFIX + name();
     }
 
-    /** Whether the agent cannot start without it. */
+    /** Whether the agent cannot start without this setting. */
     public boolean required() {
         return this == DATA_DIR || this == BIND_CLUSTER || this == IFACE;
     }
 
-    /** Whether it takes several values: a YAML list, or values separated by commas. */
+    /** Whether the setting takes several values: a YAML list, or values separated by commas. */
     public boolean isList() {
         return this == JOIN || this == INITIAL_PEERS || this == LABELS || this == BGP_PEERS || this == BGP_PORTS;
     }
 
-    /** Whether its value is a path, in which spaces count. */
+    /** Whether the value is a path, in which whitespace is significant. */
     boolean isPath() {
         return parameter.equals("DIR") || parameter.equals("FILE");
     }
@@ -165,7 +165,7 @@ public enum ConfigKey {
         return this == AWAIT_FOUNDING || this == DRAIN_ON_STOP || this == ALLOW_EXEC_CHECKS;
     }
 
-    /** The key of that option, if there is one. Short options are not found. */
+    /** The key for a long option, if there is one. Does not match short options. */
     public static Optional<ConfigKey> ofFlag(String flag) {
         return Arrays.stream(values()).filter(key -> key.flag().equals(flag)).findFirst();
     }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
-/** Reads each setting by its syntax, and makes the configuration of them if there are enough and all are right. */
+/** Parses each setting, and builds the configuration if all required settings are present and all values are valid. */
 final class Values {
     private static final HostPort DEFAULT_BIND_HTTP = new HostPort("127.0.0.1", HostPort.DEFAULT_PORT);
 

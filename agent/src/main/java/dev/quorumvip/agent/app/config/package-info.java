@@ -1,7 +1,7 @@
 /**
- * What the agent was told: one record, {@link dev.quorumvip.agent.app.config.AgentConfig}, filled by one loader,
- * {@link dev.quorumvip.agent.app.config.AgentConfigLoader}, from flags, environment variables and a YAML file. The loader
- * reports every problem at once, each with its key and where the value came from, and corrects none of them in silence.
+ * The agent's configuration. {@link dev.quorumvip.agent.app.config.AgentConfigLoader} builds an
+ * {@link dev.quorumvip.agent.app.config.AgentConfig} from flags, environment variables and a YAML file. The loader reports all
+ * problems at once, each with its key and the source of the value, and never corrects a value silently.
  */
 @NullMarked
 package dev.quorumvip.agent.app.config;

@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the parts of an agent to a {@link Host}, and puts the host's events into the queues of the agent's loop. The agent, its
- * warm-up, the simulation and the transcripts all use it.
+ * Connects the agent's components to a {@link Host}, and queues the host's events on the event loop. Used by the agent, its
+ * warm-up, the simulation and the transcripts.
  */
 public final class Assembly {
     /** Handles a datagram on the agent's loop. */
@@ -90,12 +90,12 @@ public final class Assembly {
         return parts;
     }
 
-    /** This node as a member of its cluster; empty before it is one. Any thread may call it. */
+    /** This node as a member of its cluster; empty before it has joined. Thread-safe. */
     public Optional<ClusterMember> member() {
         return Optional.ofNullable(member);
     }
 
-    /** From now on, datagrams go to {@code next} instead of the member. */
+    /** Routes subsequent datagrams to {@code next} instead of the member. */
     public void receiveWith(Receiver next) {
         receiver = next;
     }
@@ -107,21 +107,21 @@ public final class Assembly {
         return made;
     }
 
-    /** Starts the port tests and the connection resets of a member that has started. Call it on the loop. */
+    /** Starts port tests and connection resets. Must be called on the loop, after the member has started. */
     public void watchTcp(BooleanSupplier raftRuns) {
         host.tcp().ifPresent(tcp -> member().orElseThrow().watch(tcp, raftRuns));
     }
 
-    /** Starts the member of a cluster that the host has founded itself. Call it on the loop. */
+    /** Starts the member of a cluster that the host has founded itself. Must be called on the loop. */
     public void startMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
         newMember(clusterId, voters, owner).start();
         watchTcp(() -> true);
     }
 
-    /** Queues a datagram. Renewals and acks overtake other work, and no vote waits for the kernel. Any thread may call it. */
+    /** Queues a datagram. Renewals and acks have priority, and voting never waits for the kernel. Thread-safe. */
     public void received(NodeId sender, ClusterAddress from, Message message) {
         Runnable work = () -> receiver.received(sender, from, message);
-        // Until this node has its cluster, work that overtakes other work could run before the lifecycle has begun.
+        // Until this node has a cluster, priority work could run before the lifecycle has started.
         boolean votes = message.isVoting() && member != null;
         boolean taken = (votes && message.keepsLease())
                 ? loop.offerUrgent(work::run)
@@ -131,12 +131,12 @@ public final class Assembly {
         }
     }
 
-    /** An interface or an address has changed. Any thread may call it. */
+    /** Queues a change of an interface or address. Thread-safe. */
     public void observe(NetworkEvent event) {
         loop.deliver(() -> member().ifPresent(in -> in.holder().observe(event)));
     }
 
-    /** A VIP's health on this node has changed. Any thread may call it. */
+    /** Queues a change of a VIP's health on this node. Thread-safe. */
     public void healthChanged(VipChange change) {
         loop.deliver(() -> member().ifPresent(in -> in.holder().healthChanged(change)));
     }
@@ -161,7 +161,7 @@ public final class Assembly {
                     loop.offer(() -> in.segment().heard(interfaceIndex, message));
                 }
             } catch (PacketFormatException e) {
-                // Other programs may send packets that this agent cannot read.
+                // Other programs may send packets that this agent cannot parse.
             }
         }
 

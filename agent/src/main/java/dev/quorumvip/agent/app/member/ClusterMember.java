@@ -53,16 +53,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The agent as a member of a cluster: ties session, voter, leader and holder together, and passes each datagram to the
- * class it concerns.
- */
+/** The agent as a cluster member. Connects the session, voter, leader and holder, and dispatches datagrams to them. */
 public final class ClusterMember implements RunningMember, MemberFacts, SessionClient.Events {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
     /**
-     * After this many unanswered renewals, the consensus connects to a voter anew as soon as it answers again. The old
-     * TCP connection has lost packets by then, and would wait longer before each new attempt (RFC 6298, section 5.5).
+     * After this many unanswered renewals, Raft reconnects to a voter as soon as the voter answers again. The old TCP connection
+     * has lost packets by then, and is in retransmission backoff (RFC 6298, section 5.5).
      */
     private static final int RECONNECT_AFTER = 3;
 
@@ -72,13 +69,16 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
      */
     private static final int ANNOUNCE_AFTER = 10;
 
-    /** Agents of 0.1.0 expect each renewal. */
+    /** Agents of version 0.1.0 expect to receive every renewal. */
     private static final FeatureLevel MAJORITY_RENEWALS = new FeatureLevel(2);
 
-    /** How long a stopping agent waits until the cluster has recorded the VIPs that it releases. */
+    /** How long a stopping agent waits for its releases to commit. */
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
-    /** A machine whose kernel takes longer for one call is broken. It still votes, but lets its own lease expire. */
+    /**
+     * A machine on which one kernel call takes longer than this is considered broken. It still votes, but lets its own lease
+     * expire.
+     */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
@@ -172,7 +172,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                         .promisedUntil(asked, parts.loop().now()));
     }
 
-    /** Begins the periodic work; from the loop's thread. */
+    /** Starts the periodic tasks. Must be called on the loop. */
     @Override
     public void start() {
         holder.start();
@@ -187,7 +187,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         paceHeartbeats();
     }
 
-    /** Begins to end connections when VIPs move, and to test the other members' ports; from the loop's thread. */
+    /** Starts resetting connections when VIPs move, and testing the other members' ports. Must be called on the loop. */
     void watch(Host.Tcp tcp, BooleanSupplier raftRuns) {
         holder.connections().start(clusterId, tcp.connections());
         PortWatch.Connector connector = tcp.connector();
@@ -225,7 +225,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         heartbeats.after(parts.consensus().paceHeartbeats());
     }
 
-    /** A datagram of this cluster has arrived. */
+    /** Dispatches a datagram from this cluster. */
     @Override
     public void received(NodeId sender, ClusterAddress from, Message.InCluster message) {
         switch (message) {
@@ -305,7 +305,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         }
     }
 
-    /** Passes on what the leader sends while this node has no replica, from any thread. */
+    /** Registers a listener for the views that the leader sends while this node has no replica. Thread-safe. */
     public void onLeaderView(Consumer<ClusterStatusReport.View> listener) {
         definitions.onLeaderView(listener);
     }
@@ -329,7 +329,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 : Optional.empty();
     }
 
-    /** New log entries were applied, or the leader has changed. */
+    /** Called when log entries have been applied or the leader has changed. */
     @Override
     public void consensusMoved() {
         Consensus.Applied applied = parts.consensus().applied();
@@ -344,7 +344,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 .ifPresent(me -> owner.notThisNode("--bind-cluster is " + parts.address()
                         + ", but the cluster knows this node at " + me.address()));
         List<Changed> changes = VipChanges.between(lastSeen, applied.state());
-        // Other nodes are told first, because binding this node's own VIPs takes some time.
+        // Other nodes are notified first, because binding this node's own VIPs takes some time.
         if (leader.leading()) {
             messenger.notice(applied.state(), changes);
         }
@@ -413,7 +413,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         return holder.advertised(grant);
     }
 
-    // What the session asks and tells.
+    // Callbacks from the session.
 
     @Override
     public SessionClient.NodeReport report(long round) {
@@ -491,7 +491,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         holder.bindings().tick();
     }
 
-    /** Other work waits for the kernel. No session is opened, because that would end the one that this work acts on. */
+    /**
+     * Renews the lease while the loop is blocked in a kernel call. Opens no session, because that would end the session that the
+     * blocked task is acting on.
+     */
     private void renewWhileWaiting(Duration waited) {
         if (waited.compareTo(LONGEST_WAIT) < 0) {
             session.renew();
@@ -501,7 +504,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         }
     }
 
-    /** Looks for voters that answer again after a pause, as they do when a network partition has ended. */
+    /** Detects voters that answer again after a gap, for example when a network partition heals. */
     private void observeVoters() {
         Map<NodeId, Integer> gaps = answerGaps.look(session.voters().members().keySet(), session::lastAnswerFrom);
         if (gaps.isEmpty()) {
@@ -529,8 +532,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     /**
-     * The feature level that every member supports, as far as this node knows. Datagrams may use it. It never falls, though the
-     * log here is empty again when this node stops being a voter.
+     * The feature level that every member supports, as far as this node knows. Datagrams may use it. The level never decreases,
+     * even though the local log is cleared when this node stops being a voter.
      */
     public FeatureLevel level() {
         raise(parts.consensus().applied().state().level());
@@ -544,8 +547,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     /**
-     * Updates the metrics of the feature level. Only voters know which members keep it down; others hear of few
-     * members.
+     * Updates the feature level metrics. Only voters know which members hold the level back; other nodes hear from few members.
      */
     private void countLevel() {
         boolean voter = parts.consensus().applied().state().isVoter(self);

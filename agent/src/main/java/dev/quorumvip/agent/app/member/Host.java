@@ -29,11 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The ports on which an {@link Assembly} runs. The agent provides real ones. The warm-up and the simulation provide simulated ones.
+ * The ports on which an {@link Assembly} runs. The agent provides real ones. The warm-up and the simulation provide simulated
+ * ones.
  *
  * @param address this node's cluster port
- * @param voterTable made from the promises on disk when the process started
- * @param tcp without it, the member tests no ports and resets no connections
+ * @param voterTable restored from the promises on disk at startup
+ * @param tcp if empty, the member tests no ports and resets no connections
  */
 public record Host(
         NodeId self,
@@ -65,7 +66,10 @@ public record Host(
         }
     }
 
-    /** What runs beside the agent's loop: advertisers other than layer 2, health checks and hooks. They report to {@code findings}. */
+    /**
+     * The components that run outside the event loop: advertisers other than layer 2, health checks and hooks. They report to
+     * {@code findings}.
+     */
     public record Programs(
             Map<Advertise, Advertiser.Factory> advertisers,
             EligibilityReporter.Checks checks,
@@ -76,6 +80,6 @@ public record Host(
         }
     }
 
-    /** Opens TCP connections to other members, and ends those of clients. */
+    /** Opens TCP connections to other members, and resets client connections. */
     public record Tcp(PortWatch.Connector connector, ClientConnections.Ports connections) {}
 }

@@ -1,6 +1,6 @@
 /**
- * Wires this node as a member of its cluster. {@link Assembly} connects the parts to a {@link Host}, through which alone they reach
- * the network, the disk and the clock. {@link ClusterMember} passes datagrams and log entries to the parts they concern.
+ * Wires this node as a member of its cluster. {@link Assembly} connects the components to a {@link Host}, which is their only
+ * access to the network, the disk and the clock. {@link ClusterMember} dispatches datagrams and log entries to the components.
  */
 @NullMarked
 package dev.quorumvip.agent.app.member;

@@ -99,25 +99,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One agent, from its start to its end. It creates the real clocks, sockets and files, and passes them to the parts that
+ * A running agent. It creates the real clocks, sockets and files, and passes them to the parts that
  * use them.
  *
  * <pre>
  * Start: first removes addresses that an earlier run has left on the interfaces.
  * Then:  a member continues in its cluster; any other node founds a cluster or joins one.
- * Close: removes all addresses, gives the VIPs back if the cluster still answers, and ends all threads.
+ * Close: removes all addresses, releases the VIPs if the cluster still answers, and stops all threads.
  * </pre>
  */
 public final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
-    /** How long a stopping agent waits for its loop. Each step of the stop has a shorter limit of its own. */
+    /** How long a stopping agent waits for its event loop. Each shutdown step has its own, shorter timeout. */
     private static final Duration HAND_BACK = Departure.LIMIT.plusSeconds(1);
 
-    /**
-     * How long a stopping agent waits for the user's programs. Service managers wait some seconds longer before they
-     * kill it.
-     */
+    /** How long a stopping agent waits for hooks. Service managers wait a few seconds longer before they kill the agent. */
     private static final Duration HOOKS_AT_END = Duration.ofSeconds(10);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -139,10 +136,12 @@ public final class Agent implements AutoCloseable {
     private @Nullable Announcer announcer;
     private @Nullable Node node;
 
-    /** Gets the events of other threads. Empty before the node has resumed, and after it has stopped. */
+    /** Receives events from other threads. Empty before the node has resumed, and after it has stopped. */
     private volatile Optional<Assembly> running = Optional.empty();
 
-    /** @param exit ends the process when the agent cannot go on */
+    /**
+     * @param exit exits the process after a fatal error
+     */
     public Agent(LiveConfig live, IntConsumer exit) {
         this.live = live;
         this.config = live.started();
@@ -150,9 +149,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Starts everything; when it returns, REST answers and the node is on its way into a cluster.
+     * Starts the agent. On return, the REST API is serving and the node has begun to found, join or resume its cluster.
      *
-     * @throws AgentStartException if something it needs cannot be had; call {@link #close} then
+     * @throws AgentStartException if a required resource is unavailable; the caller must then call {@link #close}
      */
     public synchronized void start() throws AgentStartException {
         try {
@@ -161,7 +160,7 @@ public final class Agent implements AutoCloseable {
             OwnAddress own = new OwnAddress(address.ip(), frames);
             DataDirectory data = resources.add(NodeDirectory.open(
                     config, MachineMarks.ofThisMachine(address.ip()), own::otherOwner, random, wallClock));
-            // Closed late, because the user's programs may take long. The VIPs are given back before.
+            // Closed late, after the VIPs have been released, because hooks may be slow.
             HookMemory memory = data.hookMemory();
             HookRunner programs = resources.add(
                     new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), memory, findings));
@@ -183,7 +182,7 @@ public final class Agent implements AutoCloseable {
             LinuxKernel linux = new LinuxKernel(config, clock, frames, resources);
             FaultHandler faults = new FaultHandler(linux::unbindAll, this::stopLoop, exit);
             ThreadFactory threads = leaseThreads();
-            // Closed after the loop has ended, because only the loop's thread may use it before.
+            // Closed after the loop has stopped, because until then only the loop's thread may use the announcer.
             resources.add(() -> Optional.ofNullable(announcer).ifPresent(Announcer::close));
             Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
             AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, threads));
@@ -266,7 +265,7 @@ public final class Agent implements AutoCloseable {
                     whenReady(started, owner, linux::warmUp);
                 }
             };
-            // It runs before the datagrams and requests that wait already.
+            // Runs before the datagrams and requests that are already queued.
             CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
             owner.start();
             events.start(assembly::observe);
@@ -282,12 +281,12 @@ public final class Agent implements AutoCloseable {
         return reloader.join();
     }
 
-    /** Waits until a recovery needs this agent closed and a new one started. Call it after {@link #start}. */
+    /** Waits until a recovery requires this agent to be closed and replaced by a new one. Call after {@link #start}. */
     void awaitRestart() {
         restartWanted.join();
     }
 
-    /** Gives back all VIPs and stops. It ends within a limited time, and may be called more than once. */
+    /** Releases all VIPs and stops the agent. Idempotent, and returns within a bounded time. */
     @Override
     public synchronized void close() {
         Node started = node;
@@ -314,7 +313,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Something that binds a port. */
+    /** An action that binds a port. */
     @FunctionalInterface
     private interface Listening {
         void start() throws IOException;
@@ -352,7 +351,7 @@ public final class Agent implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Creates the threads that leases depend on, which are the agent's loop, its stand-in and the receiver of datagrams. */
+    /** Returns the factory for the threads that leases depend on: the event loop, its stand-in and the datagram receiver. */
     private ThreadFactory leaseThreads() throws AgentStartException {
         if (config.rtPriority() == AgentConfig.NO_RT_PRIORITY) {
             return ThreadPriority::urgent;
@@ -467,7 +466,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** An agent whose VIPs have no checks needs no thread for them. */
+    /** Updates the health checks. Starts the monitor's thread only if a VIP has checks. */
     private static void check(HealthMonitor health, Map<String, List<HealthCheck>> vips) {
         if (!vips.isEmpty()) {
             health.start();

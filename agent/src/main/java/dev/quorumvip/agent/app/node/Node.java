@@ -35,7 +35,9 @@ public final class Node implements NodeWiring<ClusterMember> {
     private final NodeStatusReport status;
     private final EventLog events = new EventLog(EventLog.CAPACITY);
 
-    /** @param leaderViews is given the cluster's id and each view that the leader sends while this node has no replica */
+    /**
+     * @param leaderViews receives the cluster's id and each view that the leader sends while this node has no replica
+     */
     public Node(
             Assembly assembly,
             NodeSettings settings,
@@ -52,7 +54,7 @@ public final class Node implements NodeWiring<ClusterMember> {
         assembly.receiveWith(lifecycle::received);
     }
 
-    /** Call it first on the loop, after {@link LifecycleMachine#resume}. */
+    /** Must be the first call on the loop, after {@link LifecycleMachine#resume}. */
     public void begin() {
         status.machine().start();
         lifecycle.begin();
@@ -66,12 +68,14 @@ public final class Node implements NodeWiring<ClusterMember> {
         return status;
     }
 
-    /** The host's Raft peer fills it. */
+    /** The event log, which the host's Raft peer fills. */
     public EventLog events() {
         return events;
     }
 
-    /** @param dataDirectory for messages that name a file in it */
+    /**
+     * @param dataDirectory used in messages that name one of its files
+     */
     public ControlPlane newControlPlane(Path dataDirectory, Waiter waiter) {
         return new LoopControlPlane(parts, lifecycle, status, setup.health(), events, dataDirectory, waiter);
     }

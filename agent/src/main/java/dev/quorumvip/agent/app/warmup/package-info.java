@@ -1,4 +1,4 @@
-/** Runs the code of a failover in memory after the start, so that the JVM has compiled it before the first real one. */
+/** Runs the failover code in memory after startup, so that the JVM has compiled it before the first real failover. */
 @NullMarked
 package dev.quorumvip.agent.app.warmup;
 

@@ -1,4 +1,4 @@
-/** What the program says of its own commands to shells and to man(1), made from the same declarations as its help. */
+/** Generates shell completions and man pages from the same declarations as the help text. */
 @NullMarked
 package dev.quorumvip.agent.cli.completion;
 

@@ -1,8 +1,7 @@
 /**
- * What {@code quorumvip doctor} looks at. Each {@link dev.quorumvip.agent.cli.doctor.Check} is one question to the
- * machine and gives one {@link dev.quorumvip.agent.cli.doctor.CheckOutcome}; {@link dev.quorumvip.agent.cli.doctor.Checks}
- * says which ones a configuration calls for. Nothing here changes the machine, except for a small file that is written
- * and removed.
+ * The checks of {@code quorumvip doctor}. Each {@link dev.quorumvip.agent.cli.doctor.Check} tests one property of the machine and
+ * returns one {@link dev.quorumvip.agent.cli.doctor.CheckOutcome}. {@link dev.quorumvip.agent.cli.doctor.Checks} selects the
+ * checks that apply to a configuration. The checks do not modify the machine, except that a small file is written and removed.
  */
 @NullMarked
 package dev.quorumvip.agent.cli.doctor;

@@ -1,8 +1,7 @@
 /**
- * {@code quorumvip import}: reads keepalived's configuration, and says the same in ours. {@link
- * dev.quorumvip.agent.cli.keepalived.ConfigReader} reads its grammar, {@link
- * dev.quorumvip.agent.cli.keepalived.MachineReader} what it says of one machine, and {@link
- * dev.quorumvip.agent.cli.keepalived.Translation} makes our files of that.
+ * {@code quorumvip import}: converts a keepalived configuration. {@link dev.quorumvip.agent.cli.keepalived.ConfigReader} parses
+ * the syntax, {@link dev.quorumvip.agent.cli.keepalived.MachineReader} extracts one machine's settings, and
+ * {@link dev.quorumvip.agent.cli.keepalived.Translation} generates the quorumvip files.
  */
 @NullMarked
 package dev.quorumvip.agent.cli.keepalived;

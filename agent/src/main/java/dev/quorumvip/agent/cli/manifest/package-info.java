@@ -1,7 +1,7 @@
 /**
- * {@code quorumvip manifest}: the files with which a control plane's own virtual IP is there before its API server is.
- * {@link dev.quorumvip.agent.cli.manifest.SetupReader} checks what was asked for, by the rules that the agent itself will
- * apply; the rest writes it down.
+ * {@code quorumvip manifest}: generates the files that bring up a control plane's virtual IP before its API server starts.
+ * {@link dev.quorumvip.agent.cli.manifest.SetupReader} validates the options with the agent's own rules. The other classes render
+ * the files.
  */
 @NullMarked
 package dev.quorumvip.agent.cli.manifest;

@@ -1,9 +1,9 @@
 /**
  * The part of Consul's HTTP API that an election needs: sessions, checks, and one key.
  *
- * <p>{@link dev.quorumvip.agent.elect.consul.ConsulClient} has a method for each request. It sends them through {@link
- * dev.quorumvip.agent.elect.consul.ConsulPort}. {@link dev.quorumvip.agent.elect.consul.ConsulException} says why a request
- * failed.
+ * <p>{@link dev.quorumvip.agent.elect.consul.ConsulClient} has a method for each request. It sends them through
+ * {@link dev.quorumvip.agent.elect.consul.ConsulPort}. {@link dev.quorumvip.agent.elect.consul.ConsulException} reports why a
+ * request failed.
  */
 @NullMarked
 package dev.quorumvip.agent.elect.consul;

@@ -11,24 +11,25 @@ import org.jspecify.annotations.Nullable;
  * One node's part in the election, as a state machine.
  *
  * <ul>
- *   <li>First it creates a session, and again whenever the session is gone. After failures it waits for up to five seconds.
- *   <li>It watches the key, and renews the session every half TTL. While the key is free it tries to take the lock, also
+ *   <li>It creates a session at startup, and whenever the session is lost. After failures it backs off for up to five seconds.
+ *   <li>It watches the key, and renews the session every half TTL. While the key is free it tries to acquire the lock, even
  *       during the lock delay.
- *   <li>When the session has the lock, this node leads. Its lease begins when the answer that proves it was requested, and
- *       each later proof extends it.
- *   <li>If nodes hold the VIP themselves, a new leader first makes sure that the previous lease is over. It is over if that
- *       leader released the lock itself, or if the lock delay has passed. Otherwise the new leader waits for another lock
- *       delay.
- *   <li>It stops leading if its lease runs out, if another node has the lock, or if the value, the key or the session is
- *       gone. If it does not hold the VIP itself, it also stops when Consul does not answer. It leads again after the next
- *       proof that the session still has the lock.
- *   <li>If it cannot hold the VIP, it releases the lock, ends the session, and stays out for some seconds, so that another
- *       node takes over. It does the same if it renews the session, but gets no proof in time to bind the VIP.
+ *   <li>When the session has the lock, this node leads. Its lease starts at the send time of the request that confirmed the lock,
+ *       and each later confirmation extends the lease.
+ *   <li>If nodes hold the VIP themselves, a new leader first makes sure that the previous lease has ended. That is the case if
+ *       the previous leader released the lock itself, or if the lock delay has passed. Otherwise the new leader waits for another
+ *       lock delay.
+ *   <li>It stops leading if its lease expires, if another node has the lock, or if the value, the key or the session is gone. If
+ *       it does not hold the VIP itself, it also stops when Consul does not answer. It leads again after the next confirmation
+ *       that the session still has the lock.
+ *   <li>If it cannot hold the VIP, it releases the lock, ends the session, and stays out of the election for a few seconds, so
+ *       that another node takes over. It does the same if it renews the session, but gets no confirmation in time to bind the
+ *       VIP.
  *   <li>After {@link ElectionEvent.Stop} it releases the lock and ends the session.
  * </ul>
  */
 public final class ElectionMachine {
-    /** How long a node that cannot hold the VIP stays out, so that another one takes over. */
+    /** How long a node that cannot hold the VIP stays out of the election, so that another node takes over. */
     private static final Duration STAY_OUT = Duration.ofSeconds(5);
 
     private final ElectionRules rules;
@@ -52,7 +53,7 @@ public final class ElectionMachine {
         return candidacy != null && candidacy.isWell();
     }
 
-    /** Handles an event. Returns what to do, in this order. */
+    /** Handles an event, and returns the actions to execute in order. */
     public List<ElectionAction> step(ElectionEvent event, long now) {
         actions.clear();
         if (stopped) {
@@ -108,7 +109,7 @@ public final class ElectionMachine {
             candidacy = null;
             sessions.endedNextAt(now + untilSession.take());
         } else if (event instanceof ElectionEvent.Renewed) {
-            // The session has lasted for a while, so the next one may follow soon after it.
+            // The session was stable, so reset the backoff.
             untilSession.reset();
             if (current.blocksOthers(now)) {
                 actions.add(new ElectionAction.TellTooSlow());
@@ -121,7 +122,7 @@ public final class ElectionMachine {
     }
 
     /**
-     * Releases the lock if this session has it or may still get it. The session is not used again: its release may reach
+     * Releases the lock if this session has it or may still acquire it. The session is not used again: its release may reach
      * Consul late, when this node already holds the VIP again.
      */
     private void giveUp(String why, long now) {
@@ -144,7 +145,7 @@ public final class ElectionMachine {
         }
     }
 
-    /** Ends a session that was still being created when the program was told to stop. */
+    /** Ends a session that was still being created when the stop was requested. */
     private void endAfterOpening(ElectionEvent event) {
         if (event instanceof ElectionEvent.Opened(String session, long sentAt)) {
             actions.add(new ElectionAction.ReleaseAndEnd(session, false));

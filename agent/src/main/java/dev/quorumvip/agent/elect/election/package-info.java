@@ -1,8 +1,8 @@
 /**
- * Decides whether this node is the leader. The decision depends only on Consul's answers and on when they were requested, so
- * this package uses neither network nor clock.
+ * Decides whether this node is the leader. The decision depends only on Consul's responses and on when the requests were sent, so
+ * this package does no I/O and reads no clock.
  *
- * <p>Start with {@link dev.quorumvip.agent.elect.election.ElectionMachine}: it is given events and returns actions.
+ * <p>Start with {@link dev.quorumvip.agent.elect.election.ElectionMachine}, which takes events and returns actions.
  */
 @NullMarked
 package dev.quorumvip.agent.elect.election;

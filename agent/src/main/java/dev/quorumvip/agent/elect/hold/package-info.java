@@ -1,6 +1,6 @@
 /**
- * Holds the VIP with {@code --bind}, instead of vip-manager. It uses the same classes as the agent to bind and announce
- * addresses and to fence them in the kernel. To those classes Consul is a single voter, and the lock delay is its promise.
+ * Holds the VIP with {@code --bind}, instead of vip-manager. It uses the same classes as the agent to bind and announce addresses
+ * and to fence them in the kernel. Those classes treat Consul as a single voter whose promise is the lock delay.
  *
  * <p>Start with {@link dev.quorumvip.agent.elect.hold.VipHold}.
  */

@@ -1,4 +1,4 @@
-/** Lists and ends TCP connections with sock_diag, conntrack and raw sockets. */
+/** Lists and resets TCP connections with sock_diag, conntrack and raw sockets. */
 @NullMarked
 package dev.quorumvip.agent.linux.connection;
 

@@ -1,4 +1,4 @@
-/** Completes addresses that users write, from this machine's interfaces and its resolver. */
+/** Completes user-supplied addresses, using this machine's interfaces and resolver. */
 @NullMarked
 package dev.quorumvip.agent.linux.host;
 

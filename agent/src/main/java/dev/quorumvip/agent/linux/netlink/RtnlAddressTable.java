@@ -24,14 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The kernel's addresses over rtnetlink(7). It binds addresses with {@code noprefixroute}, and IPv6 ones also with
- * {@code nodad}. They have the protocol number 0x51 (IFA_PROTO, Linux 5.18), by which an agent recognises them.
+ * Manages the kernel's addresses over rtnetlink(7). Addresses are bound with {@code noprefixroute}, and IPv6 addresses also with
+ * {@code nodad}. They carry the protocol number 0x51 (IFA_PROTO, Linux 5.18), so that an agent can recognise them.
  */
 public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     private static final int BIND = Netlink.NLM_F_CREATE | Netlink.NLM_F_EXCL;
     private static final int EXTEND = Netlink.NLM_F_REPLACE;
 
-    /** What the kernel answers if the address or the interface does not exist. */
+    /** The kernel's errors for a missing address or interface. */
     private static final Set<Integer> GONE = Set.of(Errno.EADDRNOTAVAIL, Errno.ENODEV, Errno.ENXIO);
 
     private static final int SCOPE_AT = 6; // of rtm_scope and rtm_flags in struct rtmsg
@@ -42,14 +42,17 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     private final NetlinkChannel channel;
     private final Precedence precedence = new Precedence();
 
-    /** What this object has bound and not removed. Other addresses with our protocol number may be another agent's. */
+    /**
+     * The addresses that this object has bound and not yet removed. Other addresses with our protocol number may belong to
+     * another agent.
+     */
     private final Set<AddressOnLink> bound = ConcurrentHashMap.newKeySet();
 
     private RtnlAddressTable(NetlinkChannel channel) {
         this.channel = channel;
     }
 
-    /** Opens the table of the calling thread's network namespace. Only changes need a privilege. */
+    /** Opens the table of the calling thread's network namespace. Only changes require privileges. */
     public static RtnlAddressTable open() throws NetlinkException {
         return new RtnlAddressTable(NetlinkChannel.openFiltering());
     }
@@ -111,8 +114,8 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     }
 
     /**
-     * Removes addresses that somebody else added, and binds them anew. Changing them would not be enough: an IPv6
-     * address would keep its prefix, and would stay silent if another machine had it when it was added.
+     * Removes and rebinds addresses that another process added. Updating them is not enough: an IPv6 address would keep its
+     * prefix, and would stay unusable if duplicate address detection failed when it was added.
      */
     private Map<AddressOnLink, IOException> replace(
             List<AddressOnLink> existing, Duration validLifetime, Map<AddressOnLink, Long> metrics) {
@@ -136,13 +139,13 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         keepSecondaries(all);
         List<NetlinkChannel.Change> othersRoutes = othersRoutes(all);
         Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
-        channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
+        channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel rejects routes that still exist.
         all.stream().filter(address -> !refused.containsKey(address)).forEach(bound::remove);
         all.forEach(precedence.metrics()::remove);
         return refused;
     }
 
-    /** Removes only what this object has bound. */
+    /** Removes only the addresses that this object has bound. */
     @Override
     public void unbindOurs(Consumer<Exception> failures) {
         unbindAll(List.copyOf(bound)).values().forEach(failures);
@@ -164,7 +167,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
                 .toList();
     }
 
-    /** Closes the socket. Later calls fail with EBADF. The addresses stay. */
+    /** Closes the socket. Later calls fail with EBADF. The addresses remain bound. */
     @Override
     public void close() {
         channel.close();
@@ -222,7 +225,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         return routes;
     }
 
-    /** In an order that the kernel accepts. */
+    /** Returns the routes in an order that the kernel accepts. */
     private List<NetlinkChannel.Change> othersRoutes(int interfaceIndex) throws NetlinkException {
         return channel
                 .list(

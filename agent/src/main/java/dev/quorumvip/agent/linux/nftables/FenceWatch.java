@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work on a fence that needs transactions, and so may wait for other programs, on a thread of its own.
+ * Maintains the fence on a dedicated thread, because nftables transactions can be blocked by other programs.
  *
  * <ul>
  *   <li>When VIPs are defined, it fences their addresses, except those of Kubernetes Services.
  *   <li>When another program has changed the ruleset, it restores what is missing.
- *   <li>While another program has NAT on this machine, it adds the chains that need connection tracking.
- *   <li>After a VIP has come or gone, it deletes outdated conntrack entries.
+ *   <li>While another program uses NAT on this machine, it adds the chains that need connection tracking.
+ *   <li>After a VIP is bound or removed, it deletes stale conntrack entries.
  * </ul>
  */
 final class FenceWatch implements AutoCloseable {
@@ -35,19 +35,19 @@ final class FenceWatch implements AutoCloseable {
 
     private static final Duration ROUND = Duration.ofSeconds(1);
 
-    /** Changes within this time are handled together, and after a takeover's announcements. */
+    /** Changes within this delay are batched, and run after a takeover's announcements. */
     private static final Duration SOON = Duration.ofMillis(20);
 
     /** The tables are compared this often even if no other program seems to have changed the ruleset. */
     private static final int ROUNDS_PER_COMPARISON = 5;
 
-    /** Connections survive the loss of a VIP that is back within this many rounds. */
+    /** Connections survive the loss of a VIP that returns within this many rounds. */
     private static final int ROUNDS_UNTIL_GONE = 3;
 
-    /** How long the former run's addresses stay fenced after the node has caught up, for the definitions to arrive. */
+    /** How long the previous run's addresses stay fenced after the node has caught up, so that the definitions can arrive. */
     private static final int ROUNDS_TO_LEARN = 5;
 
-    /** Reading a large ruleset of kube-proxy takes about this share of a processor: 1 in 100. */
+    /** Limits the reading of a large kube-proxy ruleset to about 1% of a CPU. */
     private static final int SURVEY_PAUSE_FACTOR = 100;
 
     private static final Duration LONGEST_SURVEY_PAUSE = Duration.ofSeconds(10);
@@ -63,7 +63,7 @@ final class FenceWatch implements AutoCloseable {
     private final AtomicBoolean doubted = new AtomicBoolean();
     private final AtomicLong round = new AtomicLong();
 
-    /** Addresses whose conntrack entries may be outdated, with the round in which they came or left. */
+    /** Addresses whose conntrack entries may be stale, with the round in which each was bound or removed. */
     private final Map<InetAddress, Long> moved = new ConcurrentHashMap<>();
 
     private volatile Coverage coverage = new Coverage(Set.of(), Set.of());
@@ -72,7 +72,7 @@ final class FenceWatch implements AutoCloseable {
     private volatile Set<InetAddress> ofKubeProxy = Set.of();
     private volatile Set<PacketFamily> tracking = Set.of();
 
-    // The worker's own.
+    // Confined to the worker thread.
     private Set<InetAddress> inherited = Set.of();
     private int roundsCurrent;
     private int othersCommits;
@@ -111,14 +111,14 @@ final class FenceWatch implements AutoCloseable {
         current = true;
     }
 
-    /** Link-local addresses are left out: the same one may be a router's on another interface. */
+    /** Link-local addresses are excluded, because a router may use the same address on another interface. */
     boolean isToBeFenced(InetAddress ip) {
         return !coverage.services().contains(ip)
                 && !ofKubeProxy.contains(ip)
                 && !(PacketFamily.IPV6.has(ip) && ip.isLinkLocalAddress());
     }
 
-    /** These addresses are being bound, or were removed. */
+    /** Records that these addresses are being bound, or were removed. */
     void moved(Collection<InetAddress> ips) {
         ips.forEach(ip -> moved.put(ip, round.get()));
         if (!tracking.isEmpty()) {
@@ -139,12 +139,12 @@ final class FenceWatch implements AutoCloseable {
                         SOON.toMillis(),
                         TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                // The process is ending.
+                // The process is exiting.
             }
         }
     }
 
-    /** Checks the tables at once, because they did not do as told. */
+    /** Checks the tables immediately, because they ignored a command or were replaced. */
     void check() {
         if (doubted.compareAndSet(false, true)) {
             try {
@@ -153,7 +153,7 @@ final class FenceWatch implements AutoCloseable {
                     attempt(this::rearm);
                 });
             } catch (RejectedExecutionException e) {
-                // The process is ending.
+                // The process is exiting.
             }
         }
     }
@@ -232,7 +232,7 @@ final class FenceWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** Reads what other programs translate. */
+    /** Reads other programs' NAT rules. */
     private void survey() throws NetlinkException {
         long start = System.nanoTime();
         Set<PacketFamily> families = nat.translatedFamilies();
@@ -244,7 +244,7 @@ final class FenceWatch implements AutoCloseable {
         tracking = families;
         trackingChainsChecked &= families.equals(before);
         long took = System.nanoTime() - start;
-        // A single slow survey says nothing about the size of the ruleset.
+        // A single slow survey does not mean that the ruleset is large.
         nextSurveyNanos =
                 start + Math.min(Math.min(took, lastSurveyNanos) * SURVEY_PAUSE_FACTOR, LONGEST_SURVEY_PAUSE.toNanos());
         lastSurveyNanos = took;
@@ -330,7 +330,7 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
-    /** Ends the worker, after a last update. */
+    /** Stops the worker after a final update. */
     @Override
     public void close() {
         if (worker.isShutdown()) {

@@ -23,32 +23,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The kernel fence, made of nf_tables. Tables of this agent's own, for ARP, IPv4 and IPv6, drop packets to and from an
- * address in the set {@code guarded}, unless it is also in {@code granted} and the lease runs. The set {@code lease} is
- * the lease: its only element has a time-out, which the kernel keeps to the tick, and never late. So extending the lease
- * costs the same for one address and for a thousand.
+ * Implements the kernel fence with nf_tables. The agent's own ARP, IPv4 and IPv6 tables drop packets to and from an address in
+ * the set {@code guarded}, unless it is also in {@code granted} and the lease is valid. The set {@code lease} represents the
+ * lease: its only element has a timeout, which the kernel enforces to within one tick and never late. Extending the lease
+ * therefore costs the same for one address and for a thousand.
  *
- * <p>The rules are for the whole machine and not for an interface. A chain of the netdev family silently loses its hook
- * when its interface is renamed, moved or joined to another, and programs of tc(8) can pass packets on before that
- * hook.
+ * <p>The rules apply to the whole machine, not to one interface. A chain of the netdev family silently loses its hook when its
+ * interface is renamed, moved or enslaved to another, and tc(8) programs can redirect packets before that hook.
  *
- * <p>All transactions of a machine share one lock, which other programs may hold for minutes. So the methods of {@link
- * KernelFence} make none, apart from {@link #close}: they use {@link GateControl}. Transactions only create and repair the
- * tables. {@link FenceWatch} makes them on its own thread, and never while it holds this object's monitor.
+ * <p>All transactions on a machine share one lock, which other programs may hold for minutes. So the methods of
+ * {@link KernelFence} other than {@link #close} run no transactions, and use {@link GateControl}. Transactions only create and
+ * repair the tables. {@link FenceWatch} runs them on its own thread, and never while it holds this object's monitor.
  *
- * <p>Gates stay closed while their agent was active in the last minutes ({@link FenceTable#WITHOUT_AGENT}), which the
- * set {@code agent} records. So tables that were saved, and loaded at the next boot, do no harm.
+ * <p>Gates stay closed only if their agent was active in the last few minutes ({@link FenceTable#WITHOUT_AGENT}), which the set
+ * {@code agent} records. Tables that were saved and reloaded at the next boot are therefore harmless.
  *
- * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call notices that
- * by the tables' handles. No gate opens then, until they have been created again with closed gates and no lease.
+ * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call detects this from
+ * the table handles. No gate then opens until the tables have been recreated with closed gates and no lease.
  *
- * <p>A gate guards an address while it is bound here. {@link NatChains} cover the rest of the time, for the addresses in the
- * set {@code fenced}.
+ * <p>A gate guards an address while it is bound here. {@link NatChains} cover the rest of the time, for the addresses in the set
+ * {@code fenced}.
  */
 public final class NftFence implements KernelFence {
     private static final Logger LOG = LoggerFactory.getLogger(NftFence.class);
 
-    /** What {@link #open} needs, for messages. */
+    /** The requirements of {@link #open}, for error messages. */
     public static final String NEEDS =
             "CAP_NET_ADMIN and CAP_NET_RAW, the interface lo up, and Linux 5.4 or newer with "
                     + "nft_fib and with nf_tables for arp, ip and ip6";
@@ -59,20 +58,20 @@ public final class NftFence implements KernelFence {
     private final String table;
     private final Set<InetAddress> guarded = ConcurrentHashMap.newKeySet();
 
-    /** All that may be granted in the kernel. */
+    /** The addresses that may be granted in the kernel. */
     private final Set<InetAddress> granted = ConcurrentHashMap.newKeySet();
 
     private final Set<InetAddress> fenced = ConcurrentHashMap.newKeySet();
     private final FenceTable.Content content;
 
-    /** The families in which the lease has been set. That happens with their first grant. */
+    /** The families in which the lease has been set. A family's first grant sets it. */
     private final Set<PacketFamily> leased = EnumSet.noneOf(PacketFamily.class);
 
     private @Nullable FenceWatch watch;
     private boolean begun;
     private long deadline;
 
-    /** Of the tables that this process has created. Empty from when they are known to be lost until they are restored. */
+    /** The handles of the tables that this process created. Empty from when a loss is detected until the tables are restored. */
     private volatile Map<PacketFamily, Integer> handles = Map.of();
 
     /** Whether the tables ignored the last {@link #probe}. */
@@ -94,13 +93,13 @@ public final class NftFence implements KernelFence {
     }
 
     /**
-     * Creates tables for gates alone, which nothing watches or restores. Tables of that name that a former run has left are
-     * replaced, so remove its addresses first.
+     * Creates tables with gates only, which are not monitored or restored. Replaces tables of that name left by a previous run,
+     * so remove that run's addresses first.
      *
-     * @param table a name that is this agent's alone on this machine, of letters, digits and underscores
-     * @param lease how far ahead a deadline is at most
-     * @throws NetlinkException with EPERM without the capabilities, EOPNOTSUPP or ENOENT where the kernel lacks something,
-     *     ETIMEDOUT where commands have no effect
+     * @param table a name of letters, digits and underscores, unique to this agent on this machine
+     * @param lease the maximum time until a deadline
+     * @throws NetlinkException with EPERM if capabilities are missing, EOPNOTSUPP or ENOENT if the kernel lacks a feature, or
+     *     ETIMEDOUT if commands have no effect
      */
     public static NftFence open(String table, Duration lease, MonotonicClock clock) throws NetlinkException {
         boolean ipv6 = machineUsesIpv6();
@@ -108,7 +107,8 @@ public final class NftFence implements KernelFence {
     }
 
     /**
-     * Creates the whole fence, as {@link #open} does for the gates. What the former run has fenced stays fenced without a gap.
+     * Creates the whole fence, as {@link #open} does for the gates. Addresses that the previous run fenced stay fenced without a
+     * gap.
      *
      * @param owner the agent's cluster address; empty for an elector
      */
@@ -151,7 +151,9 @@ public final class NftFence implements KernelFence {
                 .anyMatch(ip -> PacketFamily.IPV6.has(ip) && !ip.isLinkLocalAddress() && !ip.isLoopbackAddress());
     }
 
-    /** @param ipv6 whether a fence that cannot guard IPv6 addresses is refused */
+    /**
+     * @param ipv6 whether to fail if the fence cannot guard IPv6 addresses
+     */
     private NftFence create(boolean ipv6) throws NetlinkException {
         try {
             removeNetdevTable(transactions);
@@ -170,8 +172,8 @@ public final class NftFence implements KernelFence {
     }
 
     /**
-     * Removes the tables of a former run, for an agent that does without a kernel fence: their closed gates would block
-     * the addresses that this agent binds. No error if there are none, or if the kernel has no nf_tables.
+     * Removes a previous run's tables, for an agent that runs without a kernel fence. Their closed gates would block the
+     * addresses that this agent binds. Succeeds if there are no such tables, or if the kernel has no nf_tables.
      */
     public static void removeLeftover(String table) throws NetlinkException {
         try (NftChannel kernel = NftChannel.open(table)) {
@@ -184,7 +186,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** An earlier release had its gates there. */
+    /** Removes the netdev table, in which an earlier release kept its gates. */
     private static void removeNetdevTable(NftTransactions kernel) throws NetlinkException {
         var unused = kernel.commitUnlessMissing(List.of(new NftChange.DeleteTable(Nft.NFPROTO_NETDEV)));
     }
@@ -289,7 +291,7 @@ public final class NftFence implements KernelFence {
         return true;
     }
 
-    /** Goes on after a family has failed: if only a part of the tables is damaged, the rest still has the grants. */
+    /** Continues after one family fails, because if only some tables are damaged, the others still contain the grants. */
     private boolean change(Verb verb, Collection<InetAddress> ips) throws NetlinkException {
         boolean done = true;
         for (PacketFamily family : verb == Verb.FENCE ? PacketFamily.IP : PacketFamily.ALL) {
@@ -307,7 +309,10 @@ public final class NftFence implements KernelFence {
         return families;
     }
 
-    /** Whether the tables are still those that this process created. A saved copy would obey it too, with the gates of then. */
+    /**
+     * Whether the tables are still those that this process created. A reloaded copy would also accept commands, but has stale
+     * gates.
+     */
     private boolean areOurs(Set<PacketFamily> families) throws NetlinkException {
         for (PacketFamily family : families) {
             Integer handle = handles.get(family);
@@ -365,7 +370,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** Removes the tables, unless an address is still guarded or fenced: that must last after this process has ended. */
+    /** Removes the tables, unless an address is still guarded or fenced, because that protection must outlive this process. */
     @Override
     public void close() {
         if (watch != null) {
@@ -387,7 +392,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    // The rest is for the thread that may wait for transactions.
+    // The remaining methods are for the thread that may block on transactions.
 
     /** The addresses in the set {@code fenced}. */
     Set<InetAddress> fenced() {
@@ -398,7 +403,7 @@ public final class NftFence implements KernelFence {
         return guarded.contains(ip);
     }
 
-    /** Tests whether commands arrive. IPv6 is left out, because a machine may do without it. */
+    /** Tests whether commands take effect. Skips IPv6, because a machine may have it disabled. */
     synchronized boolean probe() throws NetlinkException {
         deaf = !areOurs(EnumSet.allOf(PacketFamily.class))
                 || !control.obeys(PacketFamily.ARP)
@@ -406,7 +411,9 @@ public final class NftFence implements KernelFence {
         return !deaf;
     }
 
-    /** @param deleted these stay fenced if they have been guarded meanwhile */
+    /**
+     * @param deleted the addresses of deleted VIPs, which stay fenced if they were guarded in the meantime
+     */
     void unfence(NftTransactions kernel, Set<InetAddress> services, Set<InetAddress> deleted) throws NetlinkException {
         List<InetAddress> ips = new ArrayList<>(services);
         ips.addAll(deleted);
@@ -415,14 +422,14 @@ public final class NftFence implements KernelFence {
         fenceAgain(deleted);
     }
 
-    /** A transaction may have waited for long, and have undone what {@link #guard} did meanwhile. */
+    /** Fences guarded addresses again, because a delayed transaction may have undone a concurrent {@link #guard}. */
     private synchronized void fenceAgain(Collection<InetAddress> ips) throws NetlinkException {
         List<InetAddress> held = ips.stream().filter(guarded::contains).toList();
         fenced.addAll(held);
         var unused = change(Verb.FENCE, held);
     }
 
-    /** Restores what another program has changed. The gates stay open if the tables are still this process's. */
+    /** Restores what another program has changed. The gates stay open if the tables are still those that this process created. */
     void repair(NftTransactions kernel, Ruleset ruleset) throws NetlinkException {
         boolean ours = areOurs(ruleset);
         boolean intact = ours
@@ -464,7 +471,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** Returns whether the sets {@code guarded} and {@code granted} were not as they should be. */
+    /** Corrects the sets {@code guarded} and {@code granted}, and returns whether anything changed. */
     private boolean correctGates(Ruleset ruleset) throws NetlinkException {
         boolean corrected = false;
         for (PacketFamily family : PacketFamily.ALL) {
@@ -474,7 +481,7 @@ public final class NftFence implements KernelFence {
         return corrected;
     }
 
-    /** Lists the set without the monitor, which it takes only to look again at what differs. */
+    /** Lists the set without holding the monitor, and takes the monitor only to recheck the differences. */
     private boolean correct(Ruleset ruleset, PacketFamily family, Verb add, Verb delete, Set<InetAddress> wanted)
             throws NetlinkException {
         Set<InetAddress> listed = ruleset.addresses(new Ruleset.Table(family.number(), table), add.set(), family);
@@ -494,7 +501,7 @@ public final class NftFence implements KernelFence {
         return corrected;
     }
 
-    /** Creates the tables again, with closed gates and no lease. */
+    /** Recreates the tables, with closed gates and no lease. */
     void restore(NftTransactions kernel) throws NetlinkException {
         LOG.atError()
                 .addKeyValue("table", table)
@@ -506,7 +513,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** Nothing can be guarded meanwhile, so the new tables lack no gate. */
+    /** No address can be guarded during the replacement, so the new tables contain every gate. */
     private void replaceTables(NftTransactions kernel) throws NetlinkException {
         kernel.commit(FenceTable.anew(content));
         synchronized (this) {

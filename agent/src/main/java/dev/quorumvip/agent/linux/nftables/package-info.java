@@ -1,6 +1,6 @@
 /**
- * The kernel fence by nf_tables ({@link dev.quorumvip.agent.linux.nftables.NftFence}), spoken to over a raw nfnetlink socket:
- * no program has to be installed for it.
+ * Implements the kernel fence with nf_tables ({@link dev.quorumvip.agent.linux.nftables.NftFence}). Uses a raw nfnetlink socket,
+ * so no external binary is required.
  */
 @NullMarked
 package dev.quorumvip.agent.linux.nftables;

@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the checks of all VIPs of this node and reports changes. Each run has its own virtual thread. {@link
- * CheckScheduler} decides when runs start and what their results mean.
+ * Runs the checks of all VIPs of this node and reports changes. Each run has its own virtual thread. {@link CheckScheduler}
+ * decides when runs start and what their results mean.
  *
- * <p>Any thread may call the methods.
+ * <p>This class is thread-safe.
  */
 public final class HealthMonitor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HealthMonitor.class);
 
-    /** How long {@link #close} waits for current runs and for the listener. */
+    /** How long {@link #close} waits for running checks and for the listener. */
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
 
     private final CheckScheduler scheduler;
@@ -54,11 +54,11 @@ public final class HealthMonitor implements AutoCloseable {
     /**
      * @param policy which checks this node runs
      * @param factory creates the probe for each check, which must not connect or load anything before it runs
-     * @param listener gets changes in order on the monitor's thread, which starts no checks meanwhile
+     * @param listener receives changes in order on the monitor's thread; no checks start while it runs
      * @param clock measures all times
      * @param wall the time of day, for display only
-     * @param random spreads checks that start together
-     * @param faults gets any exception of the listener or the monitor itself. No check runs after that
+     * @param random staggers checks that start together
+     * @param faults receives any exception from the listener or the monitor itself. No check runs after that
      */
     public HealthMonitor(
             CheckPolicy policy,
@@ -77,7 +77,7 @@ public final class HealthMonitor implements AutoCloseable {
         this.faults = faults;
     }
 
-    /** Begins to run checks, unless that was done before. No thread exists until then. */
+    /** Starts the monitor's thread, unless it has already been started. */
     public synchronized void start() {
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
@@ -85,9 +85,9 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     /**
-     * From now on checks exactly these VIPs. Unchanged checks continue unaffected.
+     * Replaces the set of VIPs to check. Unchanged checks continue unaffected.
      *
-     * @param vips the checks of each VIP, by its name. A VIP without checks is healthy
+     * @param vips the checks of each VIP, by VIP name. A VIP without checks is healthy
      */
     public synchronized void update(Map<String, List<HealthCheck>> vips) {
         checked = vips;
@@ -102,13 +102,13 @@ public final class HealthMonitor implements AutoCloseable {
         notifyAll();
     }
 
-    /** Replaces the policy. Checks that it allows or refuses anew start over; the others continue. */
+    /** Replaces the policy. Checks that become allowed or refused are restarted; the others continue. */
     public synchronized void use(CheckPolicy policy) {
         scheduler.use(policy);
         update(checked);
     }
 
-    /** The health of all VIPs now, sorted by name. */
+    /** The current health of all VIPs, sorted by name. */
     public synchronized HealthReport report() {
         return new HealthReport(List.copyOf(scheduler.report().values()));
     }
@@ -117,10 +117,7 @@ public final class HealthMonitor implements AutoCloseable {
         return underWay.size();
     }
 
-    /**
-     * Ends all checks, and kills programs that are running. Waits at most two seconds for current runs and for the
-     * listener.
-     */
+    /** Stops all checks, and kills running check commands. Waits at most two seconds for running checks and for the listener. */
     @Override
     public void close() {
         List<Thread> running;
@@ -161,7 +158,7 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     /**
-     * Starts runs that are due and reports changes. If there is neither, waits for something to do.
+     * Starts runs that are due and reports changes. If there is neither, waits for work.
      *
      * @return false after {@link #close}
      */
@@ -200,7 +197,7 @@ public final class HealthMonitor implements AutoCloseable {
         try {
             result = probe.run();
         } catch (InterruptedException e) {
-            // Nobody needs this result any more: the check was removed, or the monitor is being closed.
+            // The result is no longer needed: the check was removed, or the monitor is being closed.
             result = ProbeResult.failed("the check was cancelled", Duration.ofNanos(clock.nanos() - begun));
         } catch (RuntimeException e) {
             log.atWarn()

@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.util.regex.Pattern;
 
 /**
- * Regularly checks whether a node can serve a VIP. Every node that may get the VIP runs the check for itself. A VIP can
- * have several checks. The package {@code definition} reads and validates them.
+ * Periodically checks whether a node can serve a VIP. Every node that may hold the VIP runs the check locally. A VIP can have
+ * several checks. The package {@code definition} reads and validates them.
  */
 public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, ListeningCheck, ProcessCheck {
-    /** Text that was meant as an IPv4 address. If it is mistyped, it must not be treated as a host name. */
+    /** Matches text that was meant as an IPv4 address, so that a mistyped address is not treated as a host name. */
     Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
     /** A DNS label that is unique among the checks of a VIP. */
@@ -16,7 +16,7 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, List
 
     CheckTiming timing();
 
-    /** The change of a node's priority while the check fails there; 0 if the node cannot hold the VIP then. */
+    /** The adjustment to a node's priority while the check fails there; 0 if a failure makes the node ineligible instead. */
     default int weight() {
         return timing().weight();
     }
@@ -31,7 +31,7 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, List
         };
     }
 
-    /** Whether it connects to this IP address. Always false if it has a host name. */
+    /** Whether the check connects to this IP address. Always false if the check uses a host name. */
     default boolean asks(InetAddress ip) {
         String host = switch (this) {
             case HttpCheck http -> http.host();
@@ -57,7 +57,7 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, List
         PROCESS
     }
 
-    /** How a run of a check ended. A timeout is a failure, too. */
+    /** The outcome of one run. A timeout also counts as a failure. */
     enum ProbeOutcome {
         PASSED,
         FAILED,

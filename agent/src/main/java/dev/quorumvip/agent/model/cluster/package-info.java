@@ -1,6 +1,6 @@
 /**
- * The words of the cluster as values: nodes, sessions, grants, voter sets, addresses. Everything else speaks in these;
- * they depend on nothing.
+ * The cluster's basic value types: nodes, sessions, grants, voter sets and addresses. They are used throughout the agent, and
+ * have no dependencies.
  */
 @NullMarked
 package dev.quorumvip.agent.model.cluster;

@@ -30,9 +30,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads a definition from its JSON form, {@link VipSpec}. Unknown fields are refused and every problem is
- * named. Values may be written in any form that has one meaning; {@link DefinitionWriter} writes the canonical one. What one
- * release accepts all later ones do, since logs hold it.
+ * Reads a definition from its JSON form, {@link VipSpec}. Rejects unknown fields and reports every problem. Accepts any
+ * unambiguous form of a value; {@link DefinitionWriter} writes the canonical form. Input that one release accepts must be
+ * accepted by all later releases, because it may be stored in the log.
  */
 public final class DefinitionReader {
     /** A grant refers to its addresses by the bits of a long. */
@@ -44,7 +44,7 @@ public final class DefinitionReader {
     static final int LONGEST_BURST = 20;
     static final int MOST_PORTS = 256;
 
-    /** As many as a Service may have Pods. */
+    /** The maximum number of Pods that a Service may have. */
     static final int MOST_NETWORKS = 1_000;
 
     private static final Set<String> FIELDS = ordered(Arrays.stream(VipSpec.class.getRecordComponents())
@@ -60,12 +60,12 @@ public final class DefinitionReader {
         this.fields = ObjectFields.of(object, "", FIELDS, problems);
     }
 
-    /** What came of it. */
+    /** The result of reading a definition. */
     public sealed interface Reading {
-        /** All is well. */
+        /** A valid definition. */
         record Read(VipDefinition definition) implements Reading {}
 
-        /** At least one problem; nothing may be done with the rest. */
+        /** An invalid definition, with at least one problem. */
         record Wrong(List<FieldProblem> problems) implements Reading {
             public Wrong {
                 problems = List.copyOf(problems);
@@ -78,7 +78,7 @@ public final class DefinitionReader {
         return read(body, Subnets.NONE);
     }
 
-    /** Reads a whole definition. An address without a prefix gets that of its subnet. */
+    /** Reads a whole definition. An address without a prefix gets the prefix length of its subnet. */
     public static Reading read(JsonNode body, Subnets subnets) {
         if (!body.isObject()) {
             return new Reading.Wrong(List.of(
@@ -310,7 +310,7 @@ public final class DefinitionReader {
         return all;
     }
 
-    /** In this order in messages. */
+    /** Preserves the order of the names, for error messages. */
     static Set<String> ordered(String... names) {
         return new LinkedHashSet<>(List.of(names));
     }

@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** Writes a definition in its JSON form. Defaults are written out: what is in a log must not change with a release. */
+/** Writes a definition in its JSON form. Defaults are written out: a new release must not change the meaning of a log entry. */
 public final class DefinitionWriter {
     private DefinitionWriter() {}
 
-    /** The whole of {@code definition}; {@link DefinitionReader} makes the same of it. */
+    /** Writes all of {@code definition}. {@link DefinitionReader} reads the result back to an equal value. */
     public static VipSpec write(VipDefinition definition) {
         return write(
                 definition,
                 definition.addresses().stream().map(VipAddress::toString).toList());
     }
 
-    /** The same with other texts for its addresses. */
+    /** Writes the definition with the given strings as its addresses. */
     public static VipSpec write(VipDefinition definition, List<String> addresses) {
         InterfaceChoice choice = definition.interfaceChoice();
         boolean bySubnet = choice instanceof InterfaceChoice.BySubnet;

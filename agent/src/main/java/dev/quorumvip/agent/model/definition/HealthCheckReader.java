@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class HealthCheckReader {
-    /** Whoever wants more has one program ask them. */
+    /** Users who need more checks can combine them in one program. */
     static final int MOST_CHECKS = 16;
 
     private static final Set<String> CHECK = DefinitionReader.ordered(
@@ -69,41 +69,41 @@ final class HealthCheckReader {
     private static final Set<String> LISTENING = DefinitionReader.ordered("port", "protocol", "address");
     private static final Set<String> PROCESS = DefinitionReader.ordered("name");
 
-    /** Visible ASCII; a fragment is nothing that is sent (RFC 9110 §7.1). */
+    /** Visible ASCII without a fragment, which is never sent (RFC 9110 §7.1). */
     private static final Pattern PATH = Pattern.compile("/[!-~&&[^#]]{0,1023}");
 
     /** RFC 9110 §5.6.2: a token. */
     private static final Pattern HEADER_NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]{1,64}");
 
-    /** RFC 9110 §5.5 without what is beyond ASCII: visible characters, with blanks between them. */
+    /** RFC 9110 §5.5, restricted to ASCII: visible characters, with spaces between them. */
     private static final Pattern HEADER_VALUE = Pattern.compile("([!-~]([ -~]*[!-~])?)?");
 
-    /** A host with or without a port, in brackets or not; nothing that could end the header. */
+    /** A host with optional brackets and an optional port. Excludes characters that could terminate the header. */
     private static final Pattern HOST_HEADER = Pattern.compile("[A-Za-z0-9._:\\[\\]-]{1,255}");
 
     private static final int MOST_HEADERS = 16;
     private static final int MOST_STATUSES = 16;
 
-    /** A request has to fit into a socket's buffer, so that sending it does not wait for the other side. */
+    /** A request must fit in the socket's send buffer, so that sending never blocks on the server. */
     private static final int LONGEST_HEADERS = 8_192;
 
     private static final int LONGEST_BODY = 1_024;
     private static final int LONGEST_CA = 65_536;
 
-    /** Said by whoever makes the request, as one exchange over one connection. */
+    /** Headers reserved for the HTTP client, which sends one request per connection. */
     private static final Set<String> OUR_HEADERS = Set.of(
             "connection", "content-length", "expect", "keep-alive", "te", "trailer", "transfer-encoding", "upgrade");
 
-    /** RFC 7468 §2, strict enough to find every certificate that a reader of PEM will find. */
+    /** RFC 7468 §2, strict enough to find every certificate that a PEM parser will find. */
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\\s]+)-----END CERTIFICATE-----");
 
     private HealthCheckReader() {}
 
     /**
-     * The checks of one VIP; of no use if there were problems.
+     * Reads the checks of one VIP. The result must not be used if problems were reported.
      *
-     * @param path what the definition calls them
+     * @param path the path of the list in the definition
      */
     static List<HealthCheck> read(JsonNode list, String path, List<FieldProblem> problems) {
         if (!list.isArray() || list.size() > MOST_CHECKS) {
@@ -184,11 +184,11 @@ final class HealthCheckReader {
         CheckTiming usual = asksKernel ? CheckTiming.KERNEL_DEFAULT : CheckTiming.DEFAULT;
         Duration longest = Duration.ofHours(1);
         Duration interval = millis(fields, "interval", Duration.ofMillis(100), longest)
-                // Of an interval that is wrong no more is said.
+                // An invalid interval must not cause follow-up errors.
                 .orElse(fields.has("interval") ? longest : usual.interval());
-        // A run takes one of few places, so that one which waits for long makes others late.
+        // Each run occupies one of a few slots, so a long run delays other checks.
         Optional<Duration> timeout = millis(fields, "timeout", Duration.ofMillis(10), Duration.ofMinutes(1));
-        // The next run of the other kinds waits for the end of a slow one.
+        // For the other kinds, the next run waits until a slow run has finished.
         if (!asksKernel && !fields.has("exec")) {
             timeout.ifPresent(given -> checkWithin(interval, fields, "timeout", given));
         }
@@ -282,7 +282,7 @@ final class HealthCheckReader {
 
     private static boolean isAddressOfMachine(String text) {
         try {
-            // Logs may hold IPv4 addresses in IPv6 form, which AddressSyntax refuses.
+            // Raft logs may contain IPv4 addresses in IPv6 form, which AddressSyntax rejects.
             InetAddress address =
                     text.matches("[^%\\[]*:[^%\\[]*") ? InetAddress.ofLiteral(text) : AddressSyntax.address(text);
             return !address.isAnyLocalAddress() && !address.isMulticastAddress();
@@ -319,7 +319,7 @@ final class HealthCheckReader {
         return headers;
     }
 
-    /** Each a number or a text. */
+    /** Reads the accepted statuses, each a number or a string. */
     private static List<StatusRange> statuses(ObjectFields http) {
         if (!http.has("statuses")) {
             return List.of(StatusRange.SUCCESS);
@@ -354,8 +354,8 @@ final class HealthCheckReader {
     }
 
     /**
-     * Whether it has the form of certificates. What is in them is not looked at: a definition is read on every node,
-     * with whatever Java there is, and each must come to the same answer.
+     * Whether the text has the form of PEM certificates. Their content is not parsed, because every node reads the definition and
+     * must reach the same result, regardless of its Java version.
      */
     private static boolean isPem(String text) {
         List<MatchResult> found = CERTIFICATE.matcher(text).results().toList();

@@ -20,28 +20,28 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * What is wanted of a virtual IP.
+ * The desired state of a virtual IP.
  *
- * @param addresses what clients use; all of them are on one holder. At least one, each once
- * @param interfaceChoice where each node binds them
- * @param nodeSelector labels that a node must have to hold it; empty for every node
- * @param priorities by name of node; {@link #DEFAULT_PRIORITY} for the others, and the highest is preferred
- * @param preemption whether a node with a higher priority takes it from one with a lower
- * @param healthChecks what a node asks of itself before it may hold it; all must pass that have no weight
- * @param ifNoneHealthy what happens when they pass nowhere
- * @param announcement how the segment is told where it is
- * @param conflictPolicy what to do when a stranger has one of the addresses
- * @param failoverProfile the timing that its holder must have; empty for whatever that has
- * @param onQuorumLoss what a holder does that reaches no majority
- * @param paused whether it stays where it is, and is given to nobody
- * @param lockDelay how long a node that failed it is passed over
- * @param owner the object elsewhere that this was made from; empty for what somebody set by hand
- * @param gateways the routers by which it answers clients beyond its subnet; none for the node's own routes
- * @param ports the only ports that other machines reach; none for all
- * @param egress what leaves with it as its source, of all that others send through the holder
- * @param nodes the names of the only nodes that may hold it; empty for every node
- * @param advertise how traffic is drawn to the holder
- * @param connections what happens to open TCP connections when it moves
+ * @param addresses the addresses that clients use, all on one holder. At least one, without duplicates
+ * @param interfaceChoice how each node selects the interface for the addresses
+ * @param nodeSelector the labels that a node must have to hold the VIP; empty for any node
+ * @param priorities by node name, {@link #DEFAULT_PRIORITY} for unlisted nodes. The highest priority is preferred
+ * @param preemption whether a node with a higher priority takes the VIP from its holder
+ * @param healthChecks the checks that each node runs; all unweighted checks must pass for the node to hold the VIP
+ * @param ifNoneHealthy what happens when the checks fail on every node
+ * @param announcement when the VIP is announced on its segment
+ * @param conflictPolicy what to do when a host outside the cluster has one of the addresses
+ * @param failoverProfile the timing that the holder must have; empty for any
+ * @param onQuorumLoss what the holder does when it cannot reach a majority
+ * @param paused whether the VIP stays where it is and gets no new assignment
+ * @param lockDelay how long a node is skipped after it failed to hold the VIP
+ * @param owner the external object from which this definition was derived; empty if a user created it directly
+ * @param gateways the routers for replies to clients outside the subnet; none to use the node's own routes
+ * @param ports the only ports that other machines can reach; empty for all ports
+ * @param egress the forwarded traffic that the holder source-NATs to the VIP
+ * @param nodes the names of the only nodes that may hold the VIP; empty for any node
+ * @param advertise how traffic is directed to the holder
+ * @param connections what happens to open TCP connections when the VIP moves
  */
 public record VipDefinition(
         List<VipAddress> addresses,
@@ -64,14 +64,14 @@ public record VipDefinition(
         List<String> nodes,
         Advertise advertise,
         Connections connections) {
-    /** The priority of a node that is not named. */
+    /** The priority of a node that is not listed. */
     public static final int DEFAULT_PRIORITY = VipSpec.DEFAULT_PRIORITY;
 
     /** Five in the first half second, in case the first are lost while a switch learns; then every ten seconds. */
     public static final AnnouncementSchedule DEFAULT_ANNOUNCEMENT =
             new AnnouncementSchedule(5, Duration.ofMillis(100), Duration.ofSeconds(10));
 
-    /** Long enough for an application to restart, so that a VIP does not go back to one that just failed it. */
+    /** Long enough for an application to restart, so that a VIP does not go back to a node on which it just failed. */
     public static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(1);
 
     public VipDefinition {
@@ -87,9 +87,10 @@ public record VipDefinition(
     }
 
     /**
-     * Those of the fields in use that older agents cannot read. A new field has its line here. All checks follow from it: REST refuses the field by name, and no leader lets it into the log, until the cluster has
-     * that level. {@link DefinitionWriter} must leave the field out where it is not used, so that older agents can read the
-     * definition as before. {@link FeatureLevel} says which level to take.
+     * The fields in use that older agents cannot read. Add every new field here. All checks derive from this list: until the
+     * cluster has the required level, the REST API rejects the field by name, and no leader appends it to the log.
+     * {@link DefinitionWriter} must omit the field when it is unused, so that older agents can still read the definition.
+     * {@link FeatureLevel} explains which level to use.
      */
     public List<LaterField> laterFields() {
         List<LaterField> later = new ArrayList<>();
@@ -141,7 +142,7 @@ public record VipDefinition(
         return List.copyOf(later);
     }
 
-    /** The feature level that a cluster must have to be given this. */
+    /** The feature level that a cluster needs to accept this definition. */
     public FeatureLevel neededLevel() {
         return laterFields().stream()
                 .map(LaterField::level)
@@ -149,19 +150,19 @@ public record VipDefinition(
                 .orElse(FeatureLevel.FIRST);
     }
 
-    /** These addresses, and the default in everything else. */
+    /** Returns a definition with these addresses, and defaults for all other fields. */
     public static VipDefinition of(VipAddress... addresses) {
         Draft draft = new Draft();
         draft.addresses = List.of(addresses);
         return draft.done();
     }
 
-    /** The same on another interface. */
+    /** Returns a copy with another interface. */
     public VipDefinition on(InterfaceChoice choice) {
         return with(draft -> draft.interfaceChoice = choice);
     }
 
-    /** The same with other rules of where it goes. */
+    /** Returns a copy with other placement rules. */
     public VipDefinition placed(
             SortedMap<String, String> selector, SortedMap<String, Integer> byName, Preemption takenBack) {
         return with(draft -> {
@@ -171,7 +172,7 @@ public record VipDefinition(
         });
     }
 
-    /** The same with these checks. */
+    /** Returns a copy with these health checks. */
     public VipDefinition checked(List<HealthCheck> checks, NoneHealthyPolicy ifNone) {
         return with(draft -> {
             draft.healthChecks = checks;
@@ -179,42 +180,42 @@ public record VipDefinition(
         });
     }
 
-    /** The same, for nodes with this timing alone. */
+    /** Returns a copy that requires nodes with this timing. */
     public VipDefinition needing(NamedTiming timing) {
         return with(draft -> draft.failoverProfile = Optional.of(timing));
     }
 
-    /** The same, with another word on what its holder does without a quorum. */
+    /** Returns a copy with this quorum loss policy. */
     public VipDefinition withOnQuorumLoss(QuorumLossPolicy policy) {
         return with(draft -> draft.onQuorumLoss = policy);
     }
 
-    /** The same, paused or not. */
+    /** Returns a paused or unpaused copy. */
     public VipDefinition paused(boolean now) {
         return with(draft -> draft.paused = now);
     }
 
-    /** The same, made from that object. */
+    /** Returns a copy with this owner. */
     public VipDefinition ownedBy(Owner object) {
         return with(draft -> draft.owner = Optional.of(object));
     }
 
-    /** The same, answering by these. */
+    /** Returns a copy with these gateways. */
     public VipDefinition answeringBy(Gateways routers) {
         return with(draft -> draft.gateways = routers);
     }
 
-    /** The same, advertised in this way. */
+    /** Returns a copy with this advertisement method. */
     public VipDefinition advertisedBy(Advertise way) {
         return with(draft -> draft.advertise = way);
     }
 
-    /** How much a node of that name is preferred. */
+    /** The priority of the named node. */
     public int priorityOf(String nodeName) {
         return priorities.getOrDefault(nodeName, DEFAULT_PRIORITY);
     }
 
-    /** Whether a node with this name and these labels may hold it. */
+    /** Whether a node with this name and these labels may hold the VIP. */
     public boolean selects(String nodeName, SortedMap<String, String> labels) {
         return (nodes.isEmpty() || nodes.contains(nodeName))
                 && nodeSelector.entrySet().stream()
@@ -222,8 +223,8 @@ public record VipDefinition(
     }
 
     /**
-     * What must pass on a node, with the addresses on its interface or without. A check that asks one of them counts on the
-     * holder alone: elsewhere the holder would answer it, or nobody.
+     * The checks that must pass on a node, depending on whether it holds the VIP. A check that connects to one of the VIP's
+     * addresses applies only to the holder: from any other node it would reach the holder, or nothing.
      */
     public List<HealthCheck> checks(boolean holding) {
         return healthChecks.stream()
@@ -236,12 +237,12 @@ public record VipDefinition(
         return healthChecks.stream().filter(check -> check.weight() != 0).toList();
     }
 
-    /** Whether a node can be seen to serve it only once it has the addresses. */
+    /** Whether a node's health can be verified only after it has bound the addresses. */
     public boolean isProvenByHolding() {
         return healthChecks.stream().anyMatch(this::asksOwnAddress);
     }
 
-    /** Whether some nodes may be unable to serve it, so that each has to say whether it can. */
+    /** Whether some nodes may be unable to serve the VIP, so that each node must report its eligibility. */
     public boolean needsEligibility() {
         return !healthChecks.isEmpty() || failoverProfile.isPresent() || namesInterface() || !isLayer2();
     }
@@ -256,12 +257,12 @@ public record VipDefinition(
                                 () -> ServiceVipName.matches(name, owner.get().id()));
     }
 
-    /** Whether it is advertised by ARP and neighbor discovery. */
+    /** Whether the VIP is advertised by ARP and neighbor discovery. */
     public boolean isLayer2() {
         return advertise == Advertise.LAYER2;
     }
 
-    /** Whether it says itself on which interface it is to be. */
+    /** Whether the definition selects an interface instead of using the node's default. */
     public boolean namesInterface() {
         return !(interfaceChoice instanceof InterfaceChoice.NodeDefault);
     }
@@ -270,7 +271,7 @@ public record VipDefinition(
         return addresses.stream().anyMatch(address -> check.asks(address.ip()));
     }
 
-    /** What whoever sets it should know, in sentences for people. */
+    /** Human-readable warnings for the user who sets this definition. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (onQuorumLoss == QuorumLossPolicy.KEEP) {
@@ -286,7 +287,7 @@ public record VipDefinition(
         return warnings;
     }
 
-    /** Whether what a holder has on its interface is the same under both. */
+    /** Whether both definitions bind the same addresses on the same interface. */
     public boolean bindsAs(VipDefinition other) {
         return addresses.equals(other.addresses) && interfaceChoice.equals(other.interfaceChoice);
     }
@@ -297,7 +298,7 @@ public record VipDefinition(
         return draft.done();
     }
 
-    /** A definition in the making. What nobody sets has its default. */
+    /** A mutable definition. Unset fields have their defaults. */
     static final class Draft {
         List<VipAddress> addresses = List.of();
         InterfaceChoice interfaceChoice = new InterfaceChoice.NodeDefault();
@@ -373,12 +374,12 @@ public record VipDefinition(
     /**
      * A field of a definition that agents of 0.1.0 cannot read.
      *
-     * @param name as clients write it
-     * @param level what the cluster must have for it
+     * @param name the field's name in the API
+     * @param level the feature level that the field requires
      */
     public record LaterField(String name, FeatureLevel level) {}
 
-    /** A failover timing by its name, as a VIP asks for it; the profiles themselves are in {@code lease}. */
+    /** The name of a failover profile that a VIP can require. The profiles are defined in {@code lease}. */
     public enum NamedTiming {
         FAST,
         BALANCED,
@@ -387,32 +388,32 @@ public record VipDefinition(
 
     /** What happens to a VIP whose health checks pass on no node. */
     public enum NoneHealthyPolicy {
-        /** Nobody has it, until they pass somewhere. */
+        /** No node holds the VIP until its checks pass on some node. */
         RELEASE,
-        /** Its holder keeps it. */
+        /** The holder keeps the VIP. */
         STAY
     }
 
-    /** What a holder does when its lease runs out because it reaches no majority of the voters. */
+    /** What a holder does when its lease expires because it cannot reach a majority of the voters. */
     public enum QuorumLossPolicy {
-        /** Takes the VIP off: it is never on two nodes. */
+        /** Removes the VIP, so that it is never on two nodes. */
         RELEASE,
         /**
-         * Keeps it until a voter says that the session is over, or this process ends. Then nothing keeps the VIP from being on two nodes at once: on this one,
-         * and on the one that the majority gives it to meanwhile.
+         * Keeps the VIP until a voter reports that the session has ended, or until this process exits. The VIP can then be on two
+         * nodes at once: this one, and the one that the majority assigns it to in the meantime.
          */
         KEEP
     }
 
     /** What to do when a non-member has the address of a VIP. */
     public enum ConflictPolicy {
-        /** Do not claim it while the other answers. */
+        /** Do not bind the address while the other host answers. */
         REFUSE,
-        /** Claim it all the same, and say so. */
+        /** Bind the address anyway, and report the conflict. */
         REPORT
     }
 
-    /** How traffic is drawn to the holder. */
+    /** How traffic is directed to the holder. */
     public enum Advertise {
         /** By ARP and neighbor discovery, on one Ethernet segment. */
         LAYER2,

@@ -1,7 +1,7 @@
 /**
- * What somebody wants of a virtual IP: {@link dev.quorumvip.agent.model.definition.VipDefinition} as a value, and its one JSON
- * form, in which it is sent by REST, given in a file and kept in the log. {@link
- * dev.quorumvip.agent.model.definition.DefinitionReader} is the one place where it is validated; it names every problem.
+ * The desired state of a virtual IP. {@link dev.quorumvip.agent.model.definition.VipDefinition} has a single JSON form, which is
+ * used in the REST API, in files and in the log. {@link dev.quorumvip.agent.model.definition.DefinitionReader} does all
+ * validation, and reports every problem.
  */
 @NullMarked
 package dev.quorumvip.agent.model.definition;

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Something that is wrong, as typed fields. A field holds text only if another program or agent wrote it. No field is a counter
- * or an age, because each change is sent to the voters.
+ * A problem, described by typed fields. A field holds text only if another program or agent wrote it. No field is a counter or an
+ * age, because each change is sent to the voters.
  */
 public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVips, MachineDiagnostic {
-    /** About the cluster, or a node's place in it. */
+    /** A problem with the cluster, or with a node's membership. */
     sealed interface OfCluster extends Diagnostic {}
 
-    /** VIPs with the same trouble share one finding, unless only some of them have an owner. */
+    /** VIPs with the same problem share one finding, unless only some of them have an owner. */
     record OfVips(List<String> vips, boolean owned, VipTrouble trouble) implements Diagnostic {}
 
     /** @param outage empty until a survey has {@linkplain Outage#isExplained explained} it */
     record NoQuorum(String node, Optional<Outage> outage) implements OfCluster {}
 
-    /** The same, while the agents of some silent voters run. */
+    /** There is no quorum, although the agents of some silent voters are running. */
     record NoQuorumThoughRunning(String node, Outage outage, Map<String, PeerState> running) implements OfCluster {}
 
     record NoFailureTolerance(FailureTolerance tolerance) implements OfCluster {}
@@ -37,11 +37,13 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
         OLD_LEASES
     }
 
-    /** @param lastAnswer as a member worded it */
+    /**
+     * @param lastAnswer the text of a member's last answer
+     */
     record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer)
             implements OfCluster {}
 
-    /** An agent before 0.3.0 is in no cluster, and reports only its state. */
+    /** An agent before 0.3.0 belongs to no cluster, and reports only its state. */
     record OutsideCluster(String node, MembershipState state) implements OfCluster {}
 
     /** Any warning of an agent before 0.3.0. */

@@ -1,4 +1,4 @@
-/** Findings as typed facts. Their text is made at the edge, by the catalogue in the group {@code status}. */
+/** Findings as typed values. The catalogue in the {@code status} group renders them as text. */
 @NullMarked
 package dev.quorumvip.agent.model.finding;
 

@@ -1,4 +1,4 @@
-/** Jackson's configuration for the log and the data directory. Golden files hold the formats. */
+/** Jackson's configuration for the log and the data directory. Golden files define the formats. */
 @NullMarked
 package dev.quorumvip.agent.model.json;
 

@@ -28,17 +28,20 @@ import java.util.function.Predicate;
 /**
  * A message that one agent sends to another in a datagram.
  *
- * <p>Agents drop datagrams with unknown bytes. So a new field is added at the end of its message as an {@link
- * Optional}, and is only sent when the cluster's feature level says that every member can read it. {@link FeatureLevel}
- * explains how to add one. Members learn the level from {@link AskLevel}.
+ * <p>Agents drop datagrams with unknown bytes. So a new field is added at the end of its message as an {@link Optional}, and is
+ * only sent when the cluster's feature level guarantees that every member can read it. {@link FeatureLevel} explains how to add
+ * one. Members learn the level from {@link AskLevel}.
  */
 public sealed interface Message {
-    /** Whether a lease expires if messages like this one wait too long. They overtake the agent's other work. */
+    /** Whether a lease expires if messages like this one wait too long. They take priority over the agent's other work. */
     default boolean keepsLease() {
         return this instanceof Renew || this instanceof Ack;
     }
 
-    /** Whether it asks for a vote on a lease, or is one. Such messages are handled even while the agent waits for its kernel. */
+    /**
+     * Whether this is a request for a vote on a lease, or such a vote. These messages are handled even while the agent is blocked
+     * in a kernel call.
+     */
     default boolean isVoting() {
         return keepsLease() || this instanceof Refusal || this instanceof Close || this instanceof Settle;
     }
@@ -48,7 +51,7 @@ public sealed interface Message {
         UUID clusterId();
     }
 
-    /** A report of a node about itself, which ends with its session. */
+    /** A node's report about itself, valid until its session ends. */
     sealed interface SessionReport extends InCluster {
         SessionId session();
     }
@@ -56,13 +59,13 @@ public sealed interface Message {
     /**
      * A node asks a voter to acknowledge its session.
      *
-     * @param round grows by one with each renewal of the session; an ack names the round it answers
-     * @param version the voter set under which the sender will count the acks, and no other
+     * @param round increases by one with each renewal of the session; an ack names the round it answers
+     * @param version the voter set under which the sender will count the acks, exclusively
      * @param promise how long the voter must not close the session after it has acknowledged; zero in a probe
      * @param eligible whether the sender could hold a VIP now: carrier up, not stopping, answered in time
      * @param raftIncarnation the number of the sender's current Raft peer
      * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
-     *     {@code round}. An empty page of several says nothing
+     *     {@code round}. If there are several pages, an empty one carries no information
      * @param holding the VIPs on the sender's interfaces now, in the order of their grants
      */
     record Renew(
@@ -84,19 +87,19 @@ public sealed interface Message {
     /**
      * One address on the sender's interface.
      *
-     * @param grant the assignment under which it is there
+     * @param grant the assignment under which the address is bound
      * @param mac MAC address of the interface, the low 48 bits
      * @param sinceMillis when it was bound, by the holder's wall clock, for display only
      */
     record Holding(GrantNumber grant, long mac, String interfaceName, long sinceMillis) {
-        /** IFNAMSIZ in {@code linux/if.h}, without the closing zero. */
+        /** IFNAMSIZ in {@code linux/if.h}, without the terminating NUL. */
         public static final int LONGEST_INTERFACE_NAME = 15;
     }
 
     /**
-     * A voter acknowledged a renewal: it will not close the session for the promise asked for.
+     * A voter acknowledged a renewal: it will not close the session for the requested duration.
      *
-     * @param known what the voter has applied that concerns the sender of the renewal
+     * @param known the voter's applied state for the sender of the renewal
      */
     record Ack(UUID clusterId, SessionId session, long round, VoterSetVersion version, Knowledge known)
             implements InCluster {}
@@ -105,18 +108,17 @@ public sealed interface Message {
     record Refusal(UUID clusterId, SessionId session, long round, RefusalReason reason, Knowledge known)
             implements InCluster {}
 
-    /** A voter tells a node what it has applied, without a request, so that a new holder need not wait. */
+    /** A voter pushes its applied state to a node, so that a new holder need not wait for replication. */
     record Notice(UUID clusterId, Knowledge known) implements InCluster {}
 
     /**
-     * The part of a voter's applied log that concerns one other node. It is committed, so it may be old but is never
-     * wrong.
+     * The part of a voter's applied log that concerns one other node. It is committed, so it may be stale but is never wrong.
      *
-     * @param about the node that it concerns. Another node may have got the destination address in the meantime, and
-     *     must ignore it
+     * @param about the node that it concerns. Another node may have taken over the destination address in the meantime, and must
+     *     ignore it
      * @param appliedIndex log index up to which the voter has applied
      * @param leader the Raft leader as the voter sees it; a hint
-     * @param voters the voter set in force at that index
+     * @param voters the voter set in effect at that index
      * @param member whether the node is a member at that index
      * @param openEpoch the epoch of the node's open session at that index, 0 for none
      * @param assignments assignments to the node's open session; a page of them if they do not fit one datagram
@@ -133,13 +135,13 @@ public sealed interface Message {
             assignments = List.copyOf(assignments);
         }
 
-        /** The same with other assignments. */
+        /** Returns a copy with other assignments. */
         public Knowledge with(List<AssignedVip> others) {
             return new Knowledge(about, appliedIndex, leader, voters, member, openEpoch, others);
         }
     }
 
-    /** A node's membership, by the log. */
+    /** A node's membership, according to the log. */
     enum MemberState {
         /** Not known at that index. */
         UNKNOWN,
@@ -153,7 +155,7 @@ public sealed interface Message {
      *
      * @param interfaceChoice how to choose the interface
      * @param revoked whether the holder has to remove the addresses and release the grant
-     * @param probe set if no node has had the addresses yet. They have to be probed first, and this says what to do if
+     * @param probe set if no node has had the addresses yet. They have to be probed first, and this policy decides what to do if
      *     another machine has them
      * @param change set while the holder has not confirmed a change of the VIP under this grant; from feature level 3
      */
@@ -197,14 +199,14 @@ public sealed interface Message {
             return change.map(Amended::added).orElse(List.of());
         }
 
-        /** The part of this assignment with these addresses, of which there has to be one. */
+        /** Restricts this assignment to the matching addresses. At least one must match. */
         public AssignedVip only(Predicate<InetAddress> which) {
             List<VipAddress> some =
                     addresses.stream().filter(a -> which.test(a.ip())).toList();
             return new AssignedVip(vip, grant, some, interfaceChoice, revoked, probe);
         }
 
-        /** That assignment of that VIP, as the log has it. */
+        /** Converts an assignment from the replicated state. */
         public static AssignedVip of(Vip vip, Assignment assignment) {
             return new AssignedVip(
                     vip.name(),
@@ -226,7 +228,7 @@ public sealed interface Message {
     /**
      * A change of a VIP under its grant.
      *
-     * @param added those of its addresses that no node has bound yet, in their order; not all
+     * @param added the addresses that no node has bound yet, in order; never all of the VIP's addresses
      * @param policy what to do if another machine has one of them
      */
     record Amended(DefinitionNumber revision, List<InetAddress> added, ConflictPolicy policy) {
@@ -247,8 +249,8 @@ public sealed interface Message {
             implements InCluster {}
 
     /**
-     * The leader asks a voter of {@code version} never again to acknowledge a renewal of that version or an older one,
-     * and to say so once every ack it gave under those has run out.
+     * The leader asks a voter of {@code version} never again to acknowledge a renewal of that version or an older one, and to
+     * confirm once all its acks for those versions have expired.
      */
     record Settle(UUID clusterId, VoterSetVersion version) implements InCluster {}
 
@@ -260,9 +262,8 @@ public sealed interface Message {
     record SettleReply(UUID clusterId, VoterSetVersion version, boolean settled) implements InCluster {}
 
     /**
-     * A holder tells the leader that it has removed VIPs and gives their grants back, so that the releases and the next
-     * assignments can be in one log entry. The holder also proposes the releases itself, because this message may be
-     * lost.
+     * A holder tells the leader that it has removed VIPs and releases their grants, so that the releases and the next assignments
+     * can be in one log entry. The holder also proposes the releases itself, because this message may be lost.
      */
     record Released(UUID clusterId, SessionId session, List<GivenBack> grants) implements InCluster {
         public Released {
@@ -270,17 +271,17 @@ public sealed interface Message {
         }
     }
 
-    /** A grant that its holder has given back, and the reason. */
+    /** A grant that its holder has released, and the reason. */
     record GivenBack(String vip, GrantNumber grant, TransitionReason reason) {}
 
     /**
-     * A node tells the voters which VIPs it cannot serve, for their placement. The list is always complete, in several
-     * pages if necessary. It is sent after each change and repeated regularly.
+     * A node tells the voters which VIPs it cannot serve, for use in placement. The list is always complete, in several pages if
+     * necessary. It is sent after each change and repeated periodically.
      *
-     * @param sequence grows with each change within the session
+     * @param sequence increases with each change within the session
      * @param page from 0
      * @param pages the number of pages, at least 1
-     * @param upTo the newest definition that the sender knows, 0 for none. The message says nothing about newer ones
+     * @param upTo the newest definition that the sender knows, 0 for none. The message does not cover newer ones
      */
     record Abilities(
             UUID clusterId,
@@ -305,7 +306,7 @@ public sealed interface Message {
     /**
      * A VIP that a node cannot serve, or only with a lower priority.
      *
-     * @param loweredBy by how much the node's priority is lower, if that is the reason
+     * @param loweredBy the amount by which the node's priority is lowered, if that is the reason
      */
     record Inability(DefinitionNumber definition, InabilityReason reason, int loweredBy) {
         public Inability(DefinitionNumber definition, InabilityReason reason) {
@@ -319,7 +320,7 @@ public sealed interface Message {
         UNCHECKED,
         /** One of its health checks fails. */
         UNHEALTHY,
-        /** Its lease timing is not the one that the VIP needs. */
+        /** The node's lease timing is not the one that the VIP needs. */
         OTHER_TIMING,
         /** The VIP's interface, given by name, pattern or subnet, does not exist, is down, or has no carrier. */
         NO_INTERFACE,
@@ -339,8 +340,8 @@ public sealed interface Message {
     }
 
     /**
-     * A holder tells the leader how long it took to take VIPs over, so that the log can record the outages. It is for
-     * information only and may be lost.
+     * A holder tells the leader how long it took to take VIPs over, so that the log can record the outages. The message is
+     * informational and may be lost.
      */
     record Timings(UUID clusterId, SessionId session, List<Timing> timings) implements InCluster {
         public Timings {
@@ -349,15 +350,14 @@ public sealed interface Message {
     }
 
     /**
-     * How long it took to take a VIP over, by the holder's clock, from the moment at which it learned of the
-     * assignment.
+     * How long a takeover took on the holder's clock, measured from when the holder learned of the assignment.
      *
      * @param announced empty if no announcement could be sent
      */
     record Timing(GrantNumber grant, Duration bound, Optional<Duration> announced) {}
 
     /**
-     * A former holder tells the leader how long the applications of revoked VIPs have been down. It is for information only.
+     * A former holder tells the leader how long the applications of revoked VIPs have been down. The message is informational.
      * From feature level 3.
      */
     record Downtimes(UUID clusterId, SessionId session, List<Downtime> downtimes) implements InCluster {
@@ -370,10 +370,10 @@ public sealed interface Message {
     record Downtime(GrantNumber grant, Duration duration) {}
 
     /**
-     * A node tells the leader that another machine has an address of a VIP, or that this is over. It is repeated
-     * regularly, because it may be lost.
+     * A node tells the leader that another machine has an address of a VIP, or that the conflict has ended. It is repeated
+     * periodically, because it may be lost.
      *
-     * @param claimant empty when it is over
+     * @param claimant empty when the conflict has ended
      */
     record Conflict(UUID clusterId, SessionId session, String vip, Optional<Claimant> claimant) implements InCluster {}
 
@@ -385,8 +385,8 @@ public sealed interface Message {
     record Claimant(InetAddress address, long mac, ConflictKind kind) {}
 
     /**
-     * A node tells the voters which addresses of VIPs are on its interfaces without an agent having added them, so that
-     * the status can show where. It is repeated regularly, because it may be lost.
+     * A node reports to the voters the VIP addresses on its interfaces that no agent has added, so that the status can show them.
+     * The message is repeated periodically, because it may be lost.
      */
     record Strays(UUID clusterId, SessionId session, List<Stray> strays) implements SessionReport {
         public Strays {
@@ -401,9 +401,7 @@ public sealed interface Message {
      */
     record Stray(VipAddress address, String interfaceName) {}
 
-    /**
-     * A node tells the voters whether it reaches the segments of VIPs, for their placement. From feature level 3.
-     */
+    /** A node tells the voters whether it reaches the segments of VIPs, for use in placement. From feature level 3. */
     record Segments(UUID clusterId, SessionId session, List<SegmentReach> segments) implements SessionReport {
         public Segments {
             segments = List.copyOf(segments);
@@ -413,7 +411,7 @@ public sealed interface Message {
     /**
      * Whether a node reaches a segment.
      *
-     * @param segment names it alike on all nodes: by the text of an interface choice, or by a subnet
+     * @param segment a name that is the same on all nodes: the text of an interface choice, or a subnet
      */
     record SegmentReach(String segment, Reach reach) {
         /** The segment of each address of a VIP. */
@@ -429,9 +427,9 @@ public sealed interface Message {
     /** Whether other machines answer a node on a segment. */
     enum Reach {
         CONNECTED,
-        /** None has answered for a moment, or none yet. */
+        /** No machine has answered recently, or none has answered yet. */
         UNSURE,
-        /** None has answered for so long that all nodes which were cut off together with this one have noticed. */
+        /** No machine has answered for so long that all nodes which were cut off together with this one have noticed. */
         CUT_OFF;
 
         /** After this time without an answer a node is {@link #CUT_OFF}. */
@@ -439,15 +437,15 @@ public sealed interface Message {
     }
 
     /**
-     * A voter tells the Raft group, without a request, that it will acknowledge no more renewals under {@code version} or an older
-     * one. That promise is on disk.
+     * A voter announces to the Raft group that it will acknowledge no more renewals under {@code version} or an older one. That
+     * promise is on disk.
      *
-     * @param within after this time on the sender's clock, no ack that it gave under those is valid
+     * @param within after this time on the sender's clock, all its acks for those versions have expired
      */
     record SettleNotice(UUID clusterId, VoterSetVersion version, Duration within) implements InCluster {}
 
     /**
-     * A node tells the members that its agent is stopping. It repeats that while the cluster needs its vote.
+     * A node tells the members that its agent is stopping. It repeats the message while the cluster needs its vote.
      *
      * @param epoch the epoch of its last session
      */
@@ -457,11 +455,11 @@ public sealed interface Message {
      * The answer to {@link Stopping}.
      *
      * @param stays false if the sender is stopping too
-     * @param dismissed whether the sender leads, and the stopping node has no part in any quorum
+     * @param dismissed whether the sender leads, and the stopping node is not part of any quorum
      */
     record StoppingReply(UUID clusterId, boolean stays, boolean dismissed) implements InCluster {}
 
-    /** Asks for a {@link ProbeReply}. It is sent from another port than {@code replyTo}, the sender's cluster port. */
+    /** Asks for a {@link ProbeReply}. It is sent from a port other than {@code replyTo}, the sender's cluster port. */
     record Probe(UUID clusterId, ClusterAddress replyTo) implements InCluster {}
 
     /**
@@ -472,8 +470,8 @@ public sealed interface Message {
     record ProbeReply(UUID clusterId, boolean listening) implements InCluster {}
 
     /**
-     * A node tells the voters which members it cannot reach, by protocol. Below feature level 4 it lists only those
-     * that it sees running.
+     * A node reports to the voters which members it cannot reach, by protocol. Below feature level 4 it lists only members that
+     * it knows to be running.
      */
     record Unreachable(UUID clusterId, List<NodeId> tcp, List<NodeId> udp) implements InCluster {
         public Unreachable {
@@ -483,8 +481,8 @@ public sealed interface Message {
     }
 
     /**
-     * A node tells the voters one of its findings, for the status. All are sent after a change, and repeated regularly. From
-     * feature level 3.
+     * A node reports one of its findings to the voters, for the status. All are sent after a change, and repeated periodically.
+     * From feature level 3.
      *
      * @param count how many findings the node has
      * @param index which of them this is, from 0
@@ -492,14 +490,14 @@ public sealed interface Message {
      */
     record Findings(UUID clusterId, SessionId session, int count, int index, Optional<Finding> finding)
             implements SessionReport {
-        /** Longer texts are cut to this many bytes of UTF-8. */
+        /** Longer texts are truncated to this many bytes of UTF-8. */
         public static final int LONGEST_TEXT = 400;
 
         /** With more names a finding may not fit a datagram. */
         public static final int MOST_VIPS = 3;
     }
 
-    /** Nodes share the clients of their VIPs, so that connections end when a VIP moves. From feature level 3. */
+    /** Nodes share the clients of their VIPs, so that connections can be reset when a VIP moves. From feature level 3. */
     record AboutClients(UUID clusterId, ClientMessage body) implements InCluster {}
 
     /** A member tells a node that sends no renewals where the cluster is. */
@@ -508,8 +506,8 @@ public sealed interface Message {
     /**
      * A node that belongs to no cluster asks to become a member.
      *
-     * @param address where the cluster port of the asking node is
-     * @param former its earlier identity, before its address changed or it was removed. No agent uses that any more
+     * @param address the cluster address of the joining node
+     * @param former its earlier identity, before its address changed or it was removed. No agent uses that identity any more
      */
     record Join(NodeId node, String name, ClusterAddress address, Optional<NodeId> former) implements Message {
         /** A node without an earlier identity. */
@@ -530,8 +528,8 @@ public sealed interface Message {
             implements Message {}
 
     /**
-     * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports. Agents of
-     * 0.1.0 drop this message, so a node that does not answer counts as one of them.
+     * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports. Agents of 0.1.0 drop
+     * this message, so a node that does not answer is assumed to run that version.
      */
     record AskLevel(UUID clusterId, FeatureLevel level) implements InCluster {}
 
@@ -548,13 +546,13 @@ public sealed interface Message {
 
     /** A message to initial peers while no cluster exists. It is a step of single-decree Paxos. */
     sealed interface Founding extends Message {
-        /** The node is there and belongs to no cluster, so it can take part in the founding. */
+        /** The node is running and belongs to no cluster, so it can take part in the founding. */
         record Hello(NodeId node, ClusterAddress address) implements Founding {}
 
-        /** Asks for a promise to accept nothing below {@code ballot}. */
+        /** Asks for a promise to accept no ballot below {@code ballot}. */
         record Prepare(Ballot ballot) implements Founding {}
 
-        /** The promise, with what was accepted before, if anything. */
+        /** The promise, with the previously accepted founder, if any. */
         record Promise(Ballot ballot, Optional<AcceptedFounder> accepted) implements Founding {}
 
         /** Asks to accept a founder. */
@@ -571,14 +569,14 @@ public sealed interface Message {
 
     /** A message about a lost cluster. Agents before 0.3.0 drop these. */
     sealed interface Recovery extends Message {
-        /** Before a recovery, a node asks the members whether they run. */
+        /** Before a recovery, a node asks the members whether they are running. */
         record Ask(UUID clusterId) implements Recovery {}
 
         /**
          * The answer to {@link Ask}.
          *
          * @param quorum whether the sender has a valid lease
-         * @param logIndex how new its definitions are; 0 if it has not read them
+         * @param logIndex the log index of its definitions; 0 if it has not read them
          * @param digest differs between nodes whose definitions differ
          */
         record Answer(UUID clusterId, boolean quorum, long logIndex, long digest, Optional<VoterSet> voters)
@@ -587,11 +585,11 @@ public sealed interface Message {
         /** A recovery has replaced the cluster. Its members must hold nothing and stop voting. */
         record Replaced(UUID clusterId, RecoveredCluster by) implements Recovery {}
 
-        /** The answer to {@link Replaced}: the sender does not act as a member of the cluster, also after a restart. */
+        /** The answer to {@link Replaced}: the sender does not act as a member of the cluster, even after a restart. */
         record Noted(UUID clusterId, UUID successor) implements Recovery {}
     }
 
-    /** Asks whichever agent runs at an address for its state. Only a cluster at feature level 4 asks. */
+    /** Asks whichever agent runs at an address for its state. From feature level 4. */
     record AskState(UUID clusterId) implements Message {}
 
     /** The answer to {@link AskState}. */
@@ -612,20 +610,20 @@ public sealed interface Message {
     /** A founder accepted under a ballot. */
     record AcceptedFounder(Ballot ballot, Founder founder) {}
 
-    /** What a voter answers when it is asked to close a session. */
+    /** A voter's response to a request to close a session. */
     enum CloseVerdict {
-        /** The session is closed, and that is on disk. For a dry run: it could be closed. */
+        /** The session is closed durably. For a dry run: it could be closed. */
         CLOSED,
         /** An ack of this voter is still valid. */
         STILL_PROMISED,
-        /** This voter has restarted so recently that promises from before may still be valid, which it has forgotten. */
+        /** This voter restarted so recently that promises it has forgotten may still be valid. */
         QUARANTINED
     }
 
-    /** What a member answers to a node that wants to join. */
+    /** A member's response to a join request. */
     enum JoinVerdict {
         ACCEPTED,
-        /** The answering node belongs to no cluster yet, or its cluster has no quorum: ask again. */
+        /** The answering node belongs to no cluster yet, or its cluster has no quorum. The node should retry. */
         NOT_YET,
         /** The node id was removed from the cluster, or its name or address belongs to a live member. */
         REFUSED
@@ -637,7 +635,7 @@ public sealed interface Message {
         SESSION_CLOSED,
         /** The voter has promised to acknowledge no renewal of that voter-set version. */
         STALE_VOTER_SET,
-        /** The promise asked for is longer than any voter gives. */
+        /** The requested promise exceeds the maximum that any voter grants. */
         PROMISE_TOO_LONG
     }
 }

@@ -7,34 +7,34 @@ import java.nio.BufferOverflowException;
 import java.util.Optional;
 
 /**
- * The byte form of every {@link Message}: protocol version (1 byte), {@link MessageType#code() type} (1 byte), then the
- * fields of the record in their order.
+ * The wire format of every {@link Message}: protocol version (1 byte), {@link MessageType#code() type} (1 byte), then the fields
+ * of the record in their order.
  *
- * <p>Numbers are big endian and of fixed width; flags are one byte, 0 or 1; durations are nanoseconds in 8 bytes; names
- * are one byte of length and UTF-8; addresses are one byte of length, 4 or 16 bytes, and a port (2 bytes) or a prefix
- * length (1 byte); lists are one byte of count and the items; an optional field is a flag and, if that is 1, the field.
- * A VIP with more than eight addresses has them packed ({@code PackedAddresses}). Each message has exactly one byte form, and nothing else is accepted.
+ * <p>Numbers are big endian and of fixed width; flags are one byte, 0 or 1; durations are nanoseconds in 8 bytes; names are one
+ * byte of length and UTF-8; addresses are one byte of length, 4 or 16 bytes, and a port (2 bytes) or a prefix length (1 byte);
+ * lists are one byte of count and the items; an optional field is a flag and, if that is 1, the field. A VIP with more than eight
+ * addresses has them packed ({@code PackedAddresses}). Each message has exactly one encoding, and nothing else is accepted.
  */
 public final class MessageCodec {
     /** The first byte of every message. */
     public static final int PROTOCOL_VERSION = 1;
 
     /**
-     * The longest message in bytes. With the seal around it and the UDP and IPv6 headers it still fits 1,280 bytes,
-     * which every IPv6 link carries unfragmented (RFC 8200 §5).
+     * The maximum message size in bytes. With the encryption overhead and the UDP and IPv6 headers, a message still fits in 1,280
+     * bytes, which every IPv6 link carries unfragmented (RFC 8200 §5).
      */
     public static final int MAX_BYTES = 1_180;
 
-    /** The longest {@link Message.JoinReply#detail()} in bytes of UTF-8; the rest is cut off. */
+    /** The longest {@link Message.JoinReply#detail()} in bytes of UTF-8; the rest is truncated. */
     public static final int MAX_DETAIL_BYTES = 400;
 
     private MessageCodec() {}
 
     /**
-     * The bytes of {@code message}, {@link #MAX_BYTES} at most.
+     * Encodes {@code message} in at most {@link #MAX_BYTES} bytes.
      *
-     * @throws IllegalArgumentException if it does not fit, or a value has no room in its field: a name of more than
-     *     255 bytes, a MAC of more than 48 bits, a negative promise. {@link MessagePages} cuts the lists that can grow.
+     * @throws IllegalArgumentException if it does not fit, or a value is out of range for its field: a name of more than 255
+     *     bytes, a MAC of more than 48 bits, a negative promise. {@link MessagePages} paginates the lists that can grow.
      */
     public static byte[] encode(Message message) {
         FieldWriter out = new FieldWriter(MAX_BYTES);
@@ -49,9 +49,9 @@ public final class MessageCodec {
     }
 
     /**
-     * The message that {@code bytes} are, all of them.
+     * Decodes a message, which must span all of {@code bytes}.
      *
-     * @throws PacketFormatException if they are no message of this version
+     * @throws PacketFormatException if the bytes are not a valid message of this protocol version
      */
     public static Message decode(byte[] bytes) throws PacketFormatException {
         if (bytes.length > MAX_BYTES) {
@@ -107,7 +107,7 @@ public final class MessageCodec {
             case Message.Beacon m -> out.voters(m.voters());
             case Message.Join m -> {
                 out.node(m.node()).name(m.name(), "node name").address(m.address());
-                // At the end, and only if there is one: who was nobody before says it in the words of older releases.
+                // Appended only if present, so that a node without a former identity uses the format of older releases.
                 m.former().ifPresent(out::node);
             }
             case Message.JoinReply m ->

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
  * @param settling the voter set before {@code voters}, until {@link Command.Settled} commits
  * @param reconfiguration the current epoch, in which voters may be changed
  * @param vips all VIPs by name. After a change, the new state shares the unchanged ones with the old state
- * @param rebalancing how many VIPs may move at the same time to spread them evenly; 0 if that is not wanted
- * @param keptEven the same for permanent balancing; 0 if that is off
+ * @param rebalancing how many VIPs may move at the same time to spread them evenly; 0 if no rebalancing is requested
+ * @param keptEven the same for permanent balancing; 0 if disabled
  * @param lastDefinition the number of the newest definition of a VIP, 0 for none
  * @param lastGrant the number of the newest assignment, 0 for none
  * @param raisedLevel the feature level, once it is above the first
@@ -100,10 +100,10 @@ public record ClusterState(
                 .anyMatch(v -> v.holder().filter(node::equals).isPresent());
     }
 
-    /** A state and the outcome of the command that led to it. */
+    /** A state and the outcome of the command that produced it. */
     public record Applied(ClusterState state, Outcome outcome) {}
 
-    /** Applies one command. A refused command leaves the state as it is. */
+    /** Applies one command. A refused command leaves the state unchanged. */
     public Applied apply(Command command) {
         return switch (command) {
             case Command.Found c -> found(c);

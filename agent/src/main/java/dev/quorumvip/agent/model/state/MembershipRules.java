@@ -39,7 +39,7 @@ final class MembershipRules {
         return ClusterState.accept(next.withMember(Member.joined(c.node(), c.name(), c.address())));
     }
 
-    /** Adds a node in place of its own earlier identity, which no agent uses any more. */
+    /** Adds a node to replace its own earlier identity, which no agent uses any more. */
     static Applied succeed(ClusterState state, Command.SucceedMember c) {
         Member former = c.former().equals(c.node()) ? null : state.members().get(c.former());
         ClusterState next = former == null ? state : state.withMember(former.withLeaving());
@@ -91,7 +91,7 @@ final class MembershipRules {
     }
 
     /**
-     * Opens a new epoch. Terms grow with each leader and counts within a term, so that a former leader cannot
+     * Opens a new epoch. The term increases with each leader, and the count within a term, so that a former leader cannot
      * interfere.
      */
     static Applied openReconfiguration(ClusterState state, Command.OpenReconfiguration c) {
@@ -100,7 +100,10 @@ final class MembershipRules {
                 : state.refuse(RefusalCause.STALE_RECONFIGURATION);
     }
 
-    /** One voter at a time, and only once the former change has settled: docs/internals/PROTOCOL.md, "Why never two". */
+    /**
+     * Changes one voter at a time, and only after the previous change has settled. See docs/internals/PROTOCOL.md, "Why never
+     * two".
+     */
     static Applied changeVoters(ClusterState state, Command.ChangeVoters c) {
         VoterSet current = state.currentVoters();
         if (!current.version().equals(c.from())) {

@@ -11,8 +11,8 @@ final class SessionRules {
         if (member == null) {
             return state.refuse(unknownOrRemoved(state, c));
         }
-        // A leaving member can open one, too. It gets no VIPs, but while it is a voter the leader has to see that it is
-        // alive.
+        // A leaving member can also open a session. It gets no VIPs, but while it is a voter the leader must see that
+        // it is alive.
         if (member.hasOpen(c.session())) {
             return state.acceptUnchanged();
         }

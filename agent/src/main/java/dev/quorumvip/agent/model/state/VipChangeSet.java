@@ -16,9 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of several VIPs that take effect together or not at all. A new VIP that has an address of a deleted one replaces it
- * by a rename, so that the address stays served. No other address can pass between VIPs in one step, because its holder has to
- * release it first.
+ * Changes of several VIPs that take effect atomically. A new VIP that has an address of a deleted one replaces it by a rename, so
+ * that the address stays served. No other address can pass between VIPs in one step, because its holder has to release it first.
  *
  * @param set the VIPs to create or change
  */
@@ -26,18 +25,20 @@ public record VipChangeSet(SortedMap<String, VipDefinition> set, SortedSet<Strin
     /** The first change that the log would refuse. */
     public record Refusal(String vip, RefusalCause cause) {}
 
-    /** @param present the cluster's VIPs */
+    /**
+     * @param present the cluster's current VIPs
+     */
     public Command.Transaction transaction(Map<String, VipDefinition> present) {
         return new Command.Transaction(List.copyOf(changes(present).values()));
     }
 
-    /** Tries the changes on a state that has nothing but these VIPs. */
+    /** Dry-runs the changes on a state that contains only these VIPs. */
     public Optional<Refusal> refusal(Map<String, VipDefinition> present, FeatureLevel level) {
         ClusterState before = stateWith(present, level);
         ClusterState after = before;
         for (Map.Entry<String, Command> change : changes(present).entrySet()) {
             ClusterState.Applied applied = after.apply(change.getValue());
-            // Here no VIP is held, so an earlier change frees its addresses at once. In the cluster it does not.
+            // No VIP is held here, so an earlier change frees its addresses immediately, unlike in the real cluster.
             for (Outcome outcome : List.of(before.apply(change.getValue()).outcome(), applied.outcome())) {
                 if (outcome instanceof Outcome.Refused(RefusalCause cause)) {
                     return Optional.of(new Refusal(change.getKey(), cause));

@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rules for VIPs and their assignments. Each is assigned to one session at most, until that assignment has ended.
- */
+/** The rules for VIPs and their assignments. A VIP is assigned to at most one session at a time. */
 final class VipRules {
     private VipRules() {}
 
@@ -47,7 +45,7 @@ final class VipRules {
                 .withDefinitionOf(vip.renamed(c.to(), state.nextDefinition(), c.definition())));
     }
 
-    /** Returns why {@code next} must not replace a VIP. One without an owner may get one. */
+    /** Returns why {@code next} must not replace a VIP. A VIP without an owner may be adopted. */
     private static Optional<RefusalCause> guard(Vip vip, VipDefinition next) {
         Optional<Owner> owner = vip.definition().owner();
         if (owner.isEmpty()) {
@@ -206,14 +204,14 @@ final class VipRules {
                 || vip.assignment().filter(a -> a.session().equals(c.session())).isEmpty()) {
             return state.refuse(RefusalCause.NOT_ASSIGNED);
         }
-        // The reason of the revocation is better than the holder's reason for the release.
+        // The revocation's reason takes precedence over the holder's reason for the release.
         TransitionReason reason =
                 vip.assignment().flatMap(Assignment::revokedBecause).orElse(c.reason());
         return ClusterState.accept(
                 vip.deleted() ? state.withoutVip(vip.name()) : state.withVip(vip.withoutAssignment(reason)));
     }
 
-    /** A confirmation of an older amendment says nothing about the addresses that were removed since. */
+    /** A confirmation of an older amendment does not cover addresses that were removed later. */
     static Applied confirm(ClusterState state, Command.ConfirmAmendment c) {
         Vip vip = granted(state, c.vip(), c.grant());
         if (vip == null) {

@@ -37,17 +37,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Answers questions about the agent and the cluster on any thread. It gets the answers from the agent's loop, or from
- * the leader if this node has no current replica.
+ * Serves queries about the agent and the cluster, from any thread. Results come from the event loop, or from the leader if this
+ * node has no current replica.
  */
 public final class LoopControlPlane extends AgentControlPlane {
-    /** The status is polled, also during each start. Only a lasting loss of the quorum is worth reading the disk. */
+    /**
+     * The status is polled, including during each startup, so the disk is read only after the quorum has been lost for this long.
+     */
     private static final Duration LASTING = Duration.ofSeconds(2);
 
     /** How long a read waits for this node's replica to catch up, before it asks the leader. */
     private static final Duration CATCHING_UP = Duration.ofMillis(250);
 
-    /** How long a status waits for the agents of silent members. The next status has later answers. */
+    /** How long a status waits for the agents of silent members. Later answers appear in the next status. */
     private static final Duration ROUND_TRIP = Duration.ofMillis(100);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
@@ -62,7 +64,9 @@ public final class LoopControlPlane extends AgentControlPlane {
     private final LifecycleMachine<? extends MemberFacts> lifecycle;
     private final HolderParts parts;
 
-    /** @param dataDirectory for messages that name a file in it */
+    /**
+     * @param dataDirectory used in messages that name one of its files
+     */
     public LoopControlPlane(
             HolderParts parts,
             LifecycleMachine<? extends MemberFacts> lifecycle,
@@ -116,7 +120,7 @@ public final class LoopControlPlane extends AgentControlPlane {
         return new VipList(view.vips(), LeaderViews.isConfirmed(view));
     }
 
-    /** How far the voters have applied the log, by their answers to this node's renewals. */
+    /** The voters' applied log index, according to their replies to this node's renewals. */
     private long indexHeard() {
         return waiter.orElse(
                 loop.ask(() -> lifecycle
@@ -140,7 +144,9 @@ public final class LoopControlPlane extends AgentControlPlane {
         return true;
     }
 
-    /** The leader's view, for a node whose replica is missing or behind; failing that, what it has, as unconfirmed. */
+    /**
+     * Returns the leader's view, for a node whose replica is missing or behind. Falls back to the local view, marked unconfirmed.
+     */
     private Optional<View> ledView(long index) {
         Optional<View> leaders = views.fromLeader(index);
         return leaders.filter(LeaderViews::isConfirmed)

@@ -33,13 +33,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends and receives sealed datagrams on the cluster's UDP port, between {@link #start} and {@link #close}. It receives
- * on a thread of its own. Any thread may send, also an interrupted one. It cannot be started again.
+ * Sends and receives sealed datagrams on the cluster's UDP port, between {@link #start} and {@link #close}. Receives on a
+ * dedicated thread. Any thread may send, even an interrupted one. The port cannot be restarted.
  */
 public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(UdpDatagramPort.class);
 
-    /** Keeps a burst while the receiving thread is not scheduled. The kernel limits it to net.core.rmem_max. */
+    /** Buffers a burst while the receiving thread is not scheduled. The kernel limits it to net.core.rmem_max. */
     private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
 
     private static final int SEND_BUFFER_BYTES = 1 << 18;
@@ -50,7 +50,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     /** Without a pause, a socket that always fails would keep a core busy. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
 
-    /** The least time between two answers to senders with another secret. */
+    /** The minimum interval between notices to senders with a different secret. */
     private static final Duration NOTICE_EACH = Duration.ofMillis(200);
 
     /** Everything that {@link #start} opened. */
@@ -82,8 +82,8 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
 
     /**
      * @param bind the cluster address of this node
-     * @param opener only the receiving thread may open datagrams with it from now on
-     * @param faults gets exceptions of the listener and failures of the socket. The port continues to receive
+     * @param opener decrypts datagrams; after this call, only the receiving thread may use it for that
+     * @param faults receives listener exceptions and socket failures. The port continues to receive
      * @param threads creates the receiving thread
      */
     public UdpDatagramPort(
@@ -108,7 +108,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     }
 
     /**
-     * Binds the port and begins to receive.
+     * Binds the port and starts receiving.
      *
      * @throws IOException if this machine does not have the address, or the port is in use
      * @throws IllegalStateException if it was started or closed before
@@ -148,19 +148,19 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
-    /** The machines that have another secret. */
+    /** The machines that use a different secret. */
     public PeerProblems problems() {
         return problems;
     }
 
-    /** From now on also accepts datagrams that are sealed with this secret, and answers them with it. */
+    /** Also accepts datagrams sealed with this secret, and uses it to reply to their senders. */
     public void accept(DatagramKeys another) {
         opener.accept(another);
     }
 
     /**
-     * Sends {@code message} once, without waiting. It may get lost, and the caller does not learn that, not even if the
-     * kernel refuses the datagram. That is only counted and logged.
+     * Sends {@code message} once, without blocking. The caller is not notified of a loss. If the kernel rejects the datagram, the
+     * failure is only counted and logged.
      *
      * @throws IllegalArgumentException if {@link dev.quorumvip.agent.model.protocol.MessageCodec#encode} cannot encode the
      *     message
@@ -170,7 +170,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         transmit(to, MessageType.of(message), sealer.seal(message, opener.heardWith(to.ip())));
     }
 
-    /** Seals the message once for all that have the same secret. Each address gets one copy: a second would be a replay. */
+    /** Seals the message once per secret. Each address gets one copy: a second would be a replay. */
     @Override
     public void sendToAll(Collection<ClusterAddress> recipients, Message message) {
         Map<DatagramKeys, byte[]> sealed = new HashMap<>();
@@ -210,8 +210,8 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     }
 
     /**
-     * Sends the datagram. Returns why the kernel refused it; empty if it did not. Java reports ENETUNREACH, EPERM,
-     * EINVAL (a blackhole route) and ENOBUFS as {@link IOException}, and a full send buffer as 0 bytes sent.
+     * Sends the datagram. Returns the kernel's error, or an empty string on success. Java reports ENETUNREACH, EPERM, EINVAL (a
+     * blackhole route) and ENOBUFS as {@link IOException}, and a full send buffer as 0 bytes sent.
      */
     private String refusal(DatagramChannel channel, ClusterAddress to, byte[] datagram) {
         outgoing.clear().put(datagram).flip();
@@ -224,7 +224,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
-    /** Runs on the receiving thread. It also continues after a failure of the socket or the listener. */
+    /** Runs on the receiving thread, and continues after socket or listener failures. */
     private void receive(DatagramChannel channel, Selector selector) {
         while (!closed) {
             try {
@@ -245,7 +245,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
-    /** Datagrams mostly come alone, so it does not ask for a second one. If one waits, select() returns at once. */
+    /** Receives only one datagram, because most arrive singly. If another is queued, select() returns immediately. */
     private void receiveOne(DatagramChannel channel) throws IOException {
         incoming.clear();
         if (closed || !(channel.receive(incoming) instanceof InetSocketAddress from)) {
@@ -279,8 +279,8 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     }
 
     /**
-     * Notifies the sender, which could not tell another secret from a firewall. A notice is shorter than any message,
-     * and is never answered itself.
+     * Notifies the sender, which otherwise could not distinguish a secret mismatch from a firewall. A notice is shorter than any
+     * message, and is never answered itself.
      */
     private void otherSecret(InetSocketAddress from, int length, long now) {
         problems.report(from.getAddress(), new MachineDiagnostic.OtherSecret(from.getAddress()));
@@ -344,7 +344,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
-    /** Counts datagrams. Several threads call it, so it must be quick and must not throw. */
+    /** Counts datagrams. Called from several threads. Implementations must be fast and must not throw. */
     public interface DatagramCounters {
         /** The kernel accepted a datagram for sending. */
         void sent(MessageType type);
@@ -363,10 +363,9 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     @FunctionalInterface
     public interface DatagramListener {
         /**
-         * A member's message was received. This runs on the thread that receives datagrams, so pass the message on and
-         * return.
+         * Handles a member's message. Runs on the receiving thread, so implementations should hand the message off and return.
          *
-         * @param from the address it came from, which is not authenticated
+         * @param from the source address, which is not authenticated
          * @param receivedNanos when it was read from the socket, by the monotonic clock
          */
         void received(Opened opened, InetSocketAddress from, long receivedNanos);

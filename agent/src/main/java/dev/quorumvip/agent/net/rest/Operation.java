@@ -90,7 +90,7 @@ final class Operation {
         return replies(202, Accepted.class, "The change was committed");
     }
 
-    /** The errors of this route's own. Those of {@link Dispatcher} are implied: 403, 413, 500 and 503. */
+    /** Declares the errors specific to this route. Those of {@link Dispatcher} are implied: 403, 413, 500 and 503. */
     Operation errors(Integer... statuses) {
         errors.addAll(List.of(statuses));
         return this;

@@ -19,9 +19,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the REST API on one address, with a virtual thread for each request. {@link HttpLimits} bounds what a single client
- * can use up. With TLS, the handshake is done on the request's thread, and counts as part of the time for the request to
- * arrive.
+ * Serves the REST API on one address, with a virtual thread for each request. {@link HttpLimits} bounds the resources that a
+ * single client can use. With TLS, the handshake runs on the request's thread, and counts towards the request's read timeout.
  */
 public final class RestServer implements AutoCloseable {
     private static final int BACKLOG = 64;
@@ -40,12 +39,12 @@ public final class RestServer implements AutoCloseable {
     private @Nullable ExecutorService executor;
 
     /**
-     * The API of an agent.
+     * Creates the server for an agent's API.
      *
-     * @param bind where to listen; with port 0 on any free port
-     * @param metrics what {@code /metrics} shows
-     * @param tls the server's certificate, and which clients it trusts. If it is empty, the server speaks HTTP
-     * @param administrators without TLS, the local users who may make changes, by uid. If it is empty, every client may
+     * @param bind the listen address; port 0 selects a free port
+     * @param metrics the registry that {@code /metrics} exposes
+     * @param tls the server's certificate and the trusted clients. If empty, the server uses plain HTTP
+     * @param administrators without TLS, the uids of the local users who may make changes. If empty, every client may
      */
     public RestServer(
             InetSocketAddress bind,
@@ -66,7 +65,7 @@ public final class RestServer implements AutoCloseable {
     /**
      * @param handling how long a handler may take
      * @param writing how long a client may take to read a response, or one write of a stream
-     * @param ending how long {@link #close} waits for streams to write their end
+     * @param ending how long {@link #close} waits for streams to finish
      */
     RestServer(
             InetSocketAddress bind,
@@ -85,7 +84,7 @@ public final class RestServer implements AutoCloseable {
         this.ending = ending;
     }
 
-    /** Only probes and metrics, over HTTP and for everybody, for a program that is not an agent. */
+    /** Creates a server with only probes and metrics, over unauthenticated HTTP, for a process that is not an agent. */
     public static RestServer ofProbes(InetSocketAddress bind, Probes probes, PrometheusMeterRegistry metrics) {
         Router router = new Router();
         new ProbeRoutes(probes, metrics).addTo(router);
@@ -93,7 +92,7 @@ public final class RestServer implements AutoCloseable {
                 bind, router, Optional.empty(), Optional.empty(), HttpLimits.HANDLING, HttpLimits.WRITING, ENDING);
     }
 
-    /** Begins to listen. It may be called once. */
+    /** Starts listening. May be called only once. */
     public synchronized void start() throws IOException {
         if (server != null) {
             throw new IllegalStateException("already started");
@@ -137,7 +136,7 @@ public final class RestServer implements AutoCloseable {
         return listening;
     }
 
-    /** The address on which it listens, with the actual port. */
+    /** The listen address, with the actual port. */
     public synchronized InetSocketAddress address() {
         if (server == null) {
             throw new IllegalStateException("not listening");
@@ -145,7 +144,7 @@ public final class RestServer implements AutoCloseable {
         return server.getAddress();
     }
 
-    /** Stops listening, ends the streams, and interrupts other requests. It may be called more than once. */
+    /** Stops listening, ends the streams, and interrupts other requests. Idempotent. */
     @Override
     public synchronized void close() {
         streams.close(ending);
@@ -167,7 +166,7 @@ public final class RestServer implements AutoCloseable {
         }
     }
 
-    /** All routes of an agent. {@code heartbeat} is how often an event stream without events writes something. */
+    /** All routes of an agent. {@code heartbeat} is the keep-alive interval of an idle event stream. */
     static Router routes(ControlPlane plane, PrometheusMeterRegistry metrics, Duration heartbeat) {
         Router router = new Router();
         VipRequestValidator validator = new VipRequestValidator(plane::nodeAddresses);

@@ -232,7 +232,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
         void make(Request request) throws ControlPlaneException;
     }
 
-    /** The response only says that the change was accepted. */
+    /** Wraps a change in a handler whose response only confirms that the change was accepted. */
     private static Handler change(Change change) {
         return request -> {
             request.preconditions().refuse();
@@ -293,7 +293,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
         plane.labelMember(id(request), asked.labels(), asked.expected());
     }
 
-    /** A member's number or name. */
+    /** A member's ID or name. */
     private static String id(Request request) {
         return request.parameter("id");
     }

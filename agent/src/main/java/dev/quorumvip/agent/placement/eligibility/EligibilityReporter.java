@@ -23,16 +23,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds out which VIPs this node can serve, by their health checks, interfaces and timing, and tells the voters.
- */
+/** Determines which VIPs this node can serve, based on their health checks, interfaces and timing, and reports to the voters. */
 public final class EligibilityReporter {
     private static final Logger LOG = LoggerFactory.getLogger(EligibilityReporter.class);
 
-    /** The most names in one log line. */
+    /** The maximum number of names in one log line. */
     private static final int SHOWN = 10;
 
-    /** How long to wait for more events, because binding many VIPs causes many. */
+    /** How long to batch interface events, because binding many VIPs causes a burst of them. */
     private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
 
     /** How often the interfaces are checked, in case an event was missed. */
@@ -41,11 +39,11 @@ public final class EligibilityReporter {
     /** Runs health checks, and reports changes with {@link EligibilityReporter#healthChanged}. */
     @FunctionalInterface
     public interface Checks {
-        /** From now on, runs exactly these checks, by the VIP's name. */
+        /** Replaces the set of checks to run, keyed by VIP name. */
         void watch(Map<String, List<HealthCheck>> vips);
     }
 
-    /** Knows this node's interfaces. */
+    /** Inspects this node's interfaces. */
     @FunctionalInterface
     public interface Interfaces {
         /** The names of VIPs whose interface does not exist or cannot be used now. */
@@ -55,7 +53,7 @@ public final class EligibilityReporter {
     /** Sends reports to the voters. */
     @FunctionalInterface
     public interface Voters {
-        /** Reports which VIPs this node cannot serve. {@code upTo} is the newest definition that is known here. */
+        /** Reports which VIPs this node cannot serve. {@code upTo} is the newest definition that this node knows. */
         void tell(long sequence, long upTo, List<Inability> inabilities);
     }
 
@@ -84,7 +82,9 @@ public final class EligibilityReporter {
     private long newest;
     private long sequence;
 
-    /** @param timing the times of this node's leases */
+    /**
+     * @param timing this node's lease timing
+     */
     public EligibilityReporter(
             AgentLoop loop, LeaseTiming timing, Checks checks, Interfaces interfaces, Voters voters) {
         this.timing = timing;
@@ -107,7 +107,7 @@ public final class EligibilityReporter {
         newest = upTo;
         definitions = known;
         choosy = known.entrySet().stream()
-                // Whether the node's default interface can be used is in its renewals.
+                // The state of the node's default interface is reported in its renewals.
                 .filter(vip -> vip.getValue().definition().namesInterface())
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, vip -> vip.getValue().definition()));
@@ -116,7 +116,7 @@ public final class EligibilityReporter {
         changed();
     }
 
-    /** From now on, this node holds exactly these VIPs. Returns true if other health checks apply because of that. */
+    /** Sets the VIPs that this node holds. Returns true if this changes which health checks apply. */
     public boolean holds(Set<String> now) {
         Set<String> before = held;
         held = now;
@@ -147,19 +147,19 @@ public final class EligibilityReporter {
         }
     }
 
-    /** The name under which the result of a check with a weight is kept. No VIP can have it. */
+    /** The key for the result of a weighted check. It cannot collide with a VIP name. */
     private static String weighted(String vip, HealthCheck check) {
         return vip + "/" + check.name();
     }
 
-    /** The health of a VIP on this node has changed, or the result of a check with a weight. */
+    /** Records a change in a VIP's health on this node, or in the result of a weighted check. */
     public void healthChanged(String vip, VipHealth now) {
         if (watched.containsKey(vip) && health.put(vip, now) != now) {
             changed();
         }
     }
 
-    /** From now on, this node cannot advertise exactly these VIPs. */
+    /** Sets the VIPs that this node cannot advertise. */
     public void cannotAdvertise(Map<String, InabilityReason> now) {
         if (!now.equals(unadvertised)) {
             unadvertised = now;
@@ -167,7 +167,7 @@ public final class EligibilityReporter {
         }
     }
 
-    /** The same, and remembers since when the checks fail. */
+    /** Records a health change, including when the checks started to fail. */
     public void healthChanged(VipChange change) {
         failingSince.remove(change.vip());
         change.failingSinceNanos()
@@ -181,7 +181,7 @@ public final class EligibilityReporter {
         return Optional.ofNullable(failingSince.get(vip));
     }
 
-    /** Interfaces of this node or their addresses have changed. Many changes in a row are handled together. */
+    /** Called when this node's interfaces or their addresses change. Bursts of changes are batched. */
     public void interfacesChanged() {
         if (!choosy.isEmpty()) {
             look.within(LOOK_WITHIN);
@@ -224,7 +224,7 @@ public final class EligibilityReporter {
         return passing;
     }
 
-    /** Reports nothing until a VIP needs a report. */
+    /** Sends a report. The first one is sent only when some VIP requires eligibility reports. */
     private void changed() {
         if (sequence > 0
                 || definitions.values().stream().anyMatch(d -> d.definition().needsEligibility())) {
@@ -240,7 +240,7 @@ public final class EligibilityReporter {
         }
     }
 
-    /** Checks the interfaces. Returns true if they are missing for other VIPs than before. */
+    /** Checks the interfaces. Returns true if the set of VIPs without a usable interface has changed. */
     private boolean missesOthers() {
         Set<String> now = Set.of();
         if (!choosy.isEmpty()) {

@@ -1,6 +1,6 @@
 /**
- * Which VIPs a node could serve, by their health checks, interfaces and timing. {@link EligibilityReporter} finds out for this node
- * and reports it.
+ * Determines which VIPs a node can serve, based on their health checks, interfaces and timing. {@link EligibilityReporter}
+ * computes and reports the result for this node.
  */
 @NullMarked
 package dev.quorumvip.agent.placement.eligibility;

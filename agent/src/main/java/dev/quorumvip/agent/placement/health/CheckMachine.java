@@ -7,14 +7,14 @@ import java.time.Duration;
  * Computes the state of a check from its results. It starts as {@link CheckState#UNKNOWN}.
  *
  * <ul>
- *   <li>After as many successes in a row as the success threshold: {@link CheckState#PASSING}.
- *   <li>After as many failures in a row as the failure threshold: {@link CheckState#FAILING}.
+ *   <li>After consecutive successes reach the success threshold: {@link CheckState#PASSING}.
+ *   <li>After consecutive failures reach the failure threshold: {@link CheckState#FAILING}.
  *   <li>Otherwise the state does not change.
  * </ul>
  *
- * <p>The thresholds also hold in {@code UNKNOWN}: a node does not get a VIP after one success of an application that is
- * still starting, and does not lose one after a single failure of a changed check. So that a healthy node need not wait
- * long, a check in {@code UNKNOWN} runs again {@link #CONFIRM_AFTER} after a success, and not after a whole interval.
+ * <p>The thresholds also apply in {@code UNKNOWN}: a node does not get a VIP after one success of an application that is still
+ * starting, and does not lose one after a single failure of a changed check. So that a healthy node need not wait long, a check
+ * in {@code UNKNOWN} runs again {@link #CONFIRM_AFTER} after a success instead of after a full interval.
  */
 public final class CheckMachine {
     /** Long enough that an application which is still starting probably fails in the second run. */
@@ -37,7 +37,7 @@ public final class CheckMachine {
     /**
      * Counts one result.
      *
-     * @return whether this has changed the state
+     * @return whether the state changed
      */
     public boolean step(boolean passed, Moment now) {
         // The counter must not overflow if a check always has the same result.
@@ -62,7 +62,7 @@ public final class CheckMachine {
         return since;
     }
 
-    /** How many results in a row were like the last one; 0 before the first. */
+    /** The number of consecutive results equal to the last one; 0 before the first run. */
     public int inARow() {
         return inARow;
     }
@@ -72,7 +72,7 @@ public final class CheckMachine {
         return state == CheckState.UNKNOWN && lastPassed;
     }
 
-    /** Whether the last run failed, but not yet often enough for the check to fail. */
+    /** Whether the last run failed, but the failure threshold has not been reached. */
     public boolean retrying() {
         return state != CheckState.FAILING && inARow > 0 && !lastPassed;
     }

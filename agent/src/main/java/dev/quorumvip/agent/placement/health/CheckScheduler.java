@@ -27,33 +27,33 @@ import java.util.random.RandomGenerator;
 /**
  * Decides when the checks of a node run, and computes the state of each check and the health of each VIP.
  *
- * <p>It does not run checks itself. The caller calls {@link #start} at the time {@link #nextNanos} and after every
- * other call, starts the runs that it returns, and reports each result with {@link #finished}.
+ * <p>It does not run checks itself. The caller must call {@link #start} at the time {@link #nextNanos} and after every other
+ * call, start the returned runs, and report each result with {@link #finished}.
  *
  * <ul>
  *   <li>If several VIPs have the same check, it runs once for all of them.
- *   <li>A run without a result at its timeout has failed, whatever its later result is.
- *   <li>A check never runs twice at the same time. If a late run has not ended when the next one is due, that counts as
- *       another failure.
- *   <li>After a failure, a check with a retry interval runs again that long after the run has ended, until it passes or
- *       fails for good.
- *   <li>The number of simultaneous runs is limited. If a run has to wait for others, its timeout starts when it does.
- *   <li>The first runs of new checks are spread over up to their interval, and stay spread.
+ *   <li>A run without a result at its timeout has failed, regardless of any later result.
+ *   <li>A check never runs twice at the same time. If a late run has not ended when the next one is due, that counts as another
+ *       failure.
+ *   <li>After a failure, a check with a retry interval runs again that long after the run has ended, until it passes or reaches
+ *       the failure threshold.
+ *   <li>The number of concurrent runs is limited. The timeout of a queued run begins when the run starts.
+ *   <li>The first runs of new checks are staggered over at most their interval, and stay staggered.
  * </ul>
  *
- * <p>Not safe for use by several threads.
+ * <p>Not thread-safe.
  */
 public final class CheckScheduler {
-    /** How long to wait after the timeout for the probe's own result, whose reason says more. */
+    /** How long to wait after the timeout for the probe's own result, which has a more specific reason. */
     static final Duration GRACE = Duration.ofMillis(20);
 
-    /** The first runs of new checks are spread over this time for each of them: those of 1,000 checks over a second. */
+    /** The first runs of new checks are staggered by this much per check: 1,000 checks start over one second. */
     static final Duration SPREAD_PER_CHECK = Duration.ofMillis(1);
 
-    /** The most simultaneous runs of network checks. Each needs some kilobytes. */
+    /** The maximum number of concurrent network checks. Each needs a few kilobytes. */
     private static final int MAX_NETWORK_RUNS = 256;
 
-    /** The most simultaneous runs of exec checks. Programs need processor time. */
+    /** The maximum number of concurrent exec checks, which need CPU time. */
     private static final int MAX_EXEC_RUNS = 8;
 
     private record Alarm(long atNanos, ScheduledCheck watch, Consumer<Moment> rings) {}
@@ -76,7 +76,7 @@ public final class CheckScheduler {
 
     /**
      * @param policy which checks this node runs
-     * @param random spreads the first runs
+     * @param random staggers the first runs
      */
     public CheckScheduler(CheckPolicy policy, HealthMetrics metrics, RandomGenerator random) {
         this(policy, metrics, random, MAX_NETWORK_RUNS, MAX_EXEC_RUNS);
@@ -92,9 +92,9 @@ public final class CheckScheduler {
     }
 
     /**
-     * From now on checks exactly these VIPs. Unchanged checks continue unaffected.
+     * Replaces the set of VIPs to check. Unchanged checks continue unaffected.
      *
-     * @param wanted the checks of each VIP, by its name. A VIP without checks is healthy
+     * @param wanted the checks of each VIP, by VIP name. A VIP without checks is healthy
      */
     public void update(Map<String, List<HealthCheck>> wanted, Moment now) {
         Set<HealthCheck> needed = new LinkedHashSet<>();
@@ -106,7 +106,7 @@ public final class CheckScheduler {
         assignVips(wanted, now);
     }
 
-    /** Replaces the policy, and drops the checks that it allows or refuses anew. Call {@link #update} next. */
+    /** Replaces the policy, and drops the checks that become allowed or refused. Call {@link #update} next. */
     public void use(CheckPolicy next) {
         Set<HealthCheck> unaffected = new LinkedHashSet<>(watches.keySet());
         unaffected.removeIf(check -> !policy.refusal(check).equals(next.refusal(check)));
@@ -114,7 +114,7 @@ public final class CheckScheduler {
         policy = next;
     }
 
-    /** When to call {@link #start} at the latest; empty if nothing is due. */
+    /** The latest time at which to call {@link #start}; empty if nothing is due. */
     public OptionalLong nextNanos() {
         return alarms.isEmpty()
                 ? OptionalLong.empty()
@@ -135,7 +135,7 @@ public final class CheckScheduler {
         return begun;
     }
 
-    /** A run has ended. Its result counts if it is in time and still needed. */
+    /** Records the end of a run. The result counts only if it arrived in time and is still needed. */
     public void finished(CheckRun run, ProbeResult result, Moment now) {
         if (!activeRuns.remove(run.check(), run)) {
             throw new IllegalArgumentException("not under way: " + run.check());
@@ -146,28 +146,28 @@ public final class CheckScheduler {
         } else if (!run.abandoned && !result.passed()) {
             run.watch.explain(result);
         }
-        // If the check was removed and added again in the meantime, this is another watch than the run's.
+        // If the check was removed and added again in the meantime, this watch differs from the run's.
         ScheduledCheck watch = watches.get(run.check());
         if (watch != null && watch.overdue) {
             watch.overdue = false;
             await(watch);
         } else if (watch != null) {
-            // Only now: a retry while a late run is still ending would count as another failure.
+            // Schedule the retry only now, because a retry during a late run would count as another failure.
             watch.retryAfter().ifPresent(interval -> advance(watch, now.nanos() + interval.toNanos()));
         }
     }
 
-    /** The changes of VIPs' health since the last call; at most one for each VIP. */
+    /** The VIP health changes since the last call; at most one for each VIP. */
     public List<VipChange> takeVipChanges() {
         return taken(vipChanges.values());
     }
 
-    /** The changes of checks' states since the last call. */
+    /** The check state changes since the last call. */
     public List<CheckChange> takeCheckChanges() {
         return taken(checkChanges);
     }
 
-    /** The runs that became unnecessary since the last call. They may be ended. */
+    /** The runs that became unnecessary since the last call. They may be cancelled. */
     public List<CheckRun> takeAbandoned() {
         return taken(abandoned);
     }
@@ -254,8 +254,8 @@ public final class CheckScheduler {
 
     private void due(ScheduledCheck watch, Moment now) {
         long interval = watch.check.timing().interval().toNanos();
-        // The next run is due a whole number of intervals after this one was due, even if this one is late. So the runs
-        // of different checks stay spread.
+        // The next run is due a whole number of intervals after this one was due, even if this one is late. This keeps
+        // different checks staggered.
         long missed = (now.nanos() - watch.dueNanos) / interval;
         schedule(watch, watch.dueNanos + (missed + 1) * interval);
         CheckRun active = activeRuns.get(watch.check);
@@ -341,26 +341,26 @@ public final class CheckScheduler {
     /**
      * The state of a check has changed.
      *
-     * @param reason the result that caused the change, and how often it came in a row
+     * @param reason the result that caused the change, and how many times in a row it occurred
      */
     public record CheckChange(HealthCheck check, CheckState before, CheckState after, String reason) {}
 
-    /** Counts the results of checks. Called by several threads; must be quick and must not throw. */
+    /** Counts the results of checks. Called from several threads; must be fast and must not throw. */
     @FunctionalInterface
     public interface HealthMetrics {
-        /** A run of a check of this kind has ended with this outcome, after this time. */
+        /** Records the outcome and duration of one run. */
         void ran(CheckKind kind, ProbeOutcome outcome, Duration took);
     }
 
     /**
      * The health of a VIP on this node has changed. Every VIP starts as {@link VipHealth#UNKNOWN}, which is not reported.
      *
-     * @param reason a text for users: {@code primary: HTTP 500, 3 times in a row}
-     * @param failingSinceNanos if it fails now: when the application probably stopped working, by the monotonic clock
+     * @param reason a message for users, such as {@code primary: HTTP 500, 3 times in a row}
+     * @param failingSinceNanos if the VIP is now failing, when the application probably stopped working, by the monotonic clock
      */
     public record VipChange(
             String vip, VipHealth before, VipHealth after, String reason, Optional<Long> failingSinceNanos) {
-        /** A change without a time. */
+        /** A change without a failure time. */
         public VipChange(String vip, VipHealth before, VipHealth after, String reason) {
             this(vip, before, after, reason, Optional.empty());
         }

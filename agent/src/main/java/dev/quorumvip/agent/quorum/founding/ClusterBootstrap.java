@@ -24,14 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets this node into a cluster.
+ * Founds or joins a cluster.
  *
  * <ul>
- *   <li>With --initial-peers, it takes part in the founding until a founder is chosen or there is a cluster.
- *   <li>With --join, or once a founder or a cluster is known, it asks to be accepted until it gets an answer.
+ *   <li>With --initial-peers, it takes part in the founding until a founder is chosen or a cluster is discovered.
+ *   <li>With --join, or once a founder or a cluster is known, it sends join requests until it gets an answer.
  *   <li>With --await-founding, it waits for an instruction to do one of these.
- *   <li>With none of these, it first checks whether a cluster already knows this address, because this node is then a member
- *       that has lost its disk. If there is none, it founds one alone.
+ *   <li>With none of these, it first checks whether a cluster already knows this address, in which case this node is a member
+ *       that has lost its disk. If not, it founds a single-node cluster.
  * </ul>
  */
 public final class ClusterBootstrap {
@@ -39,8 +39,8 @@ public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
     /**
-     * How long to listen for a cluster. Members send a message to silent ones twice a second, so four in a row are
-     * missed only if there is no cluster.
+     * How long to listen for a cluster. The leader sends silent members a beacon twice a second, so four missed beacons mean that
+     * there is no cluster.
      */
     static final Duration LISTEN = Duration.ofSeconds(2);
 
@@ -48,15 +48,12 @@ public final class ClusterBootstrap {
     private static final Duration FOUNDING_TICK = Duration.ofMillis(50);
     private static final Duration LOG_AGAIN = Duration.ofSeconds(10);
 
-    /** Gets the result, once. */
+    /** Receives the result, once. */
     public interface Owner {
-        /** This node is to found the cluster. */
+        /** This node must found the cluster. */
         void found(UUID clusterId);
 
-        /**
-         * A cluster has accepted this node. Returns false if this node belongs to another one and has to continue
-         * asking.
-         */
+        /** A cluster has accepted this node. Returns false if this node belongs to another cluster and must keep asking. */
         boolean joined(UUID clusterId, VoterSet voters);
     }
 
@@ -78,8 +75,8 @@ public final class ClusterBootstrap {
     private boolean done;
 
     /**
-     * @param former this node's earlier identity, if that was in a cluster
-     * @param awaits whether it waits for an instruction
+     * @param former this node's earlier identity, if it belonged to a cluster
+     * @param awaits whether this node waits for an instruction
      */
     public ClusterBootstrap(
             NodeId self,
@@ -127,7 +124,7 @@ public final class ClusterBootstrap {
         tickFounding();
     }
 
-    /** Founds a cluster alone, unless there is a cluster that knows this address. */
+    /** Founds a single-node cluster, unless an existing cluster knows this address. */
     public void foundAlone(UUID clusterId) {
         state = MembershipState.FORMING;
         loop.after(LISTEN, () -> {
@@ -138,7 +135,7 @@ public final class ClusterBootstrap {
         });
     }
 
-    /** Asks members to accept this node. This is also used after a restart, to learn the present voters. */
+    /** Asks members to accept this node. This is also used after a restart, to learn the current voters. */
     public void join(List<ClusterAddress> members) {
         contacts.addAll(members.stream().filter(m -> !m.equals(address)).toList());
         state = MembershipState.JOINING;
@@ -148,7 +145,7 @@ public final class ClusterBootstrap {
         }
     }
 
-    /** Stops asking, because the cluster was found in another way. */
+    /** Stops sending requests, because the cluster was discovered by other means. */
     public void stop() {
         done = true;
         founding = null;

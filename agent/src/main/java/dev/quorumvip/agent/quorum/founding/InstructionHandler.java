@@ -10,27 +10,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the instructions by which this node gets into a cluster.
+ * Handles instructions to found or join a cluster.
  *
  * <ul>
- *   <li>The first one is written to disk, then followed, and then answered. It is continued after a restart.
- *   <li>The same one again changes nothing and gets the same answer.
- *   <li>One that contradicts it is refused, and so are all once this node is in a cluster.
+ *   <li>The first instruction is persisted, then executed, and then acknowledged. It is resumed after a restart.
+ *   <li>Repeating an instruction changes nothing, and returns the same answer.
+ *   <li>A conflicting instruction is refused, as is any new instruction once this node is in a cluster.
  * </ul>
  *
- * <p>So a node takes part in one founding at most, and all nodes with the same list found one cluster at most.
+ * <p>A node therefore takes part in at most one founding, and nodes with the same peer list found at most one cluster.
  */
 public final class InstructionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(InstructionHandler.class);
 
-    /** Follows instructions. */
+    /** Executes instructions. */
     public interface Way {
         void found(List<ClusterAddress> peers);
 
         void join(List<ClusterAddress> members);
     }
 
-    /** This node's relation to a cluster, apart from instructions. */
+    /** This node's membership status, independent of instructions. */
     public sealed interface Standing {
         record InNoCluster() implements Standing {}
 
@@ -48,7 +48,7 @@ public final class InstructionHandler {
 
     /**
      * @param awaits whether this node accepts instructions
-     * @param told the instruction that it got before a restart
+     * @param told the instruction received before a restart
      */
     public InstructionHandler(
             ClusterAddress address, boolean awaits, Optional<Instruction> told, FoundingStore store, Way way) {
@@ -59,21 +59,21 @@ public final class InstructionHandler {
         this.way = way;
     }
 
-    /** Continues with the instruction from before a restart. */
+    /** Resumes the instruction received before a restart. */
     public void resume() {
         told.ifPresentOrElse(
                 this::follow,
                 () -> LOG.info("this node is not in a cluster: waiting for an instruction to found or join a cluster"));
     }
 
-    /** Completes once the instruction is on disk and is being followed, or with the reason for a refusal. */
+    /** Completes once the instruction is on disk and is being executed, or with the reason for a refusal. */
     public CompletableFuture<Optional<Denial>> instruct(Instruction now, Standing standing) {
         boolean again = told.filter(now::isPartOf).isPresent() && !(standing instanceof Standing.Removed);
         if (again && writing == 0) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         if (again) {
-            // Writes it again to learn when the earlier writes are on disk, because they keep their order.
+            // Writes are ordered, so writing again reveals when the earlier writes are on disk.
             return written(told.get());
         }
         Optional<Denial> refusal = refusal(now, standing);

@@ -2,10 +2,10 @@
  * Founding a cluster and joining one.
  *
  * <p>The initial peers agree on one founder by single-decree Paxos, in which the listed addresses are the acceptors.
- * {@link FoundingMachine} does that: it takes {@link FoundingEvent}s and a time, and returns {@link FoundingEffect}s.
- * {@link ClusterBootstrap} gets this node into a cluster, by founding one or by asking members, which answer with
- * {@link JoinHandler}. {@link InstructionHandler} handles instructions over REST, and {@link FirstEntries} proposes the
- * first log entries.
+ * {@link FoundingMachine} implements the protocol: it takes {@link FoundingEvent}s and a time, and returns
+ * {@link FoundingEffect}s. {@link ClusterBootstrap} founds a cluster or sends join requests, which members handle with
+ * {@link JoinHandler}. {@link InstructionHandler} handles instructions over REST, and {@link FirstEntries} proposes the first log
+ * entries.
  */
 @NullMarked
 package dev.quorumvip.agent.quorum.founding;

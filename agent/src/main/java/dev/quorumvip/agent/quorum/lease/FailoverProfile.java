@@ -2,7 +2,7 @@ package dev.quorumvip.agent.quorum.lease;
 
 import java.time.Duration;
 
-/** A named {@link LeaseTiming}: a compromise between a fast failover and tolerance for pauses of a healthy holder. */
+/** A named {@link LeaseTiming}: a trade-off between fast failover and tolerance for pauses of a healthy holder. */
 public enum FailoverProfile {
     /** For machines that never stall: L = 200 ms, H = 40 ms. */
     FAST(Duration.ofMillis(200), Duration.ofMillis(40)),
@@ -13,7 +13,7 @@ public enum FailoverProfile {
     /** For overcommitted machines and slow networks: L = 2 s, H = 400 ms. */
     CONSERVATIVE(Duration.ofSeconds(2), Duration.ofMillis(400));
 
-    /** What an agent runs with that is told nothing else. */
+    /** The default profile. */
     public static final FailoverProfile DEFAULT = BALANCED;
 
     private final Duration leaseDuration;
@@ -24,7 +24,7 @@ public enum FailoverProfile {
         this.renewInterval = renewInterval;
     }
 
-    /** The profile's numbers, each of which the configuration may replace. */
+    /** The profile's timing. The configuration can override each value. */
     public LeaseTiming timing() {
         return new LeaseTiming(leaseDuration, renewInterval);
     }

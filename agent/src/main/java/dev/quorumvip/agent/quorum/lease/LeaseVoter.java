@@ -29,8 +29,8 @@ public final class LeaseVoter {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseVoter.class);
 
     /**
-     * A session that was renewed within this time is in use: a busy machine pauses for less, and an agent takes longer
-     * to restart.
+     * A session that was renewed within this time is in use: pauses of a busy machine are shorter, and an agent restart takes
+     * longer.
      */
     private static final Duration LULL = Duration.ofMillis(500);
 
@@ -56,8 +56,9 @@ public final class LeaseVoter {
     }
 
     /**
-     * Why the log must not take a proposal; empty if it may. Opening a session ends the node's older one. If that is
-     * still renewed, another agent runs on a copy of the node's data directory. From any thread.
+     * Returns why a proposal must not be appended to the log; empty if it may be. Opening a session ends the node's older
+     * session. If that session is still being renewed, another agent is running on a copy of the node's data directory.
+     * Thread-safe.
      */
     public Optional<String> objection(ClusterState state, List<Command> proposal) {
         return proposal.stream()
@@ -78,7 +79,7 @@ public final class LeaseVoter {
                 && clock.getAsLong() - last.atNanos < Math.max(LULL.toNanos(), 2 * last.intervalNanos);
     }
 
-    /** Answers a renewal, now or once it is on disk. */
+    /** Answers a renewal, after persisting the promise if necessary. */
     public void renew(Message.Renew renew, Knowledge known, Consumer<Message> reply) {
         long now = clock.getAsLong();
         Renewal last = renewals.get(renew.session().node());
@@ -94,9 +95,9 @@ public final class LeaseVoter {
     }
 
     /**
-     * Answers whether it closes a session, or would.
+     * Answers a close request or its dry run.
      *
-     * @param reply is also given the clock reading before which the answer must not be sent
+     * @param reply also receives the earliest time at which the answer may be sent
      */
     public void close(Message.Close close, ObjLongConsumer<Message.CloseReply> reply) {
         PromisedRecord before = table.record();
@@ -118,7 +119,9 @@ public final class LeaseVoter {
         send(new Message.SettleReply(settle.clusterId(), settle.version(), answer.settled()), answer.persist(), reply);
     }
 
-    /** Settles a version without being asked. {@code then} gets the notice for the others once that is on disk. */
+    /**
+     * Settles a version without being asked. {@code then} receives the notice for the other nodes once the promise is on disk.
+     */
     public void retire(UUID clusterId, VoterSetVersion version, Consumer<Message.SettleNotice> then) {
         send(new Message.SettleNotice(clusterId, version, table.retire(version, clock.getAsLong())), true, then);
     }
@@ -135,10 +138,12 @@ public final class LeaseVoter {
         }
     }
 
-    /** Writes a voter's promises to disk. Records reach it in the order they were given. */
+    /** Persists a voter's promises. Records are written in submission order. */
     @FunctionalInterface
     public interface PromiseStore {
-        /** Runs {@code then} on the agent's loop once the record is on disk. A write that fails ends the agent. */
+        /**
+         * Runs {@code then} on the agent's loop once the record is on disk. An unrecoverable write error terminates the agent.
+         */
         void promised(PromisedRecord record, Runnable then);
     }
 }

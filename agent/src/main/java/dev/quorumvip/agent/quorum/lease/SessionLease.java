@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The holder's side of the bargain, for one session of this node.
+ * The holder's side of the lease protocol, for one session of this node.
  *
  * <pre>
  * After a renewal round was sent at s, and a majority of the voters of the round's voter set acknowledged it:
  *     the lease is valid until s + L.
- * After a newer voter set is learned: further rounds are counted under it; rounds under way keep theirs.
+ * After a newer voter set is learned: further rounds are counted under it; rounds in flight keep theirs.
  * After the deadline: nothing may be held, until a later round succeeds.
  * After a probe, which asks for no promise: the deadline stays, whoever acknowledges it.
  * </pre>
@@ -36,7 +36,7 @@ public final class SessionLease {
     private long confirmedSend;
 
     /**
-     * @param voters a voter set that was in force before the session was opened, or while it was open
+     * @param voters a voter set that was in effect before the session was opened, or while it was open
      * @param leaseNanos L, in nanoseconds
      */
     public SessionLease(SessionId session, VoterSet voters, long leaseNanos) {
@@ -57,14 +57,14 @@ public final class SessionLease {
     /**
      * Begins a round.
      *
-     * @param now a clock reading taken before the first datagram of the round leaves
+     * @param now a clock reading taken before the first datagram of the round is sent
      * @return the round's number
      */
     public long beginRound(long now) {
         return begin(now, false);
     }
 
-    /** Begins a round that only asks whether a majority answers, and returns its number. */
+    /** Begins a round that only tests whether a majority answers, and returns its number. */
     public long beginProbe(long now) {
         return begin(now, true);
     }
@@ -81,7 +81,7 @@ public final class SessionLease {
     }
 
     /**
-     * A voter acknowledged a round.
+     * Records a voter's ack of a round.
      *
      * @return the round's outcome, {@link RoundResult#CONFIRMED} at most once for each round
      */
@@ -116,10 +116,11 @@ public final class SessionLease {
     }
 
     /**
-     * Whether some voter has closed the session, and all the others have not been a majority for long. That may never
-     * change: the others keep acknowledging the session, so it cannot be expired, and a missing voter may never return.
+     * Whether some voter has closed the session, and the remaining voters have not formed a majority for a while. This state may
+     * be permanent: the remaining voters keep acknowledging the session, so it cannot be expired, and a missing voter may never
+     * return.
      *
-     * @return never while the lease is valid, nor within L of its end
+     * @return false while the lease is valid, and within L of its end
      */
     public boolean stuckAt(long now) {
         boolean closed = !Collections.disjoint(voters.members().keySet(), closedBy);
@@ -128,11 +129,11 @@ public final class SessionLease {
     }
 
     /**
-     * Learns a voter set. One that is older than the known one is ignored.
+     * Updates the voter set. Ignores a set that is older than the known one.
      *
-     * <p>Call it only with a set that was in force while this session was open. Then an expiry counts the answers of
-     * this set or of a newer one. In a set that came into force after the session had expired, new voters that do not
-     * know the session would acknowledge it.
+     * <p>Call only with a set that was in effect while this session was open, so that an expiry counts the answers of this set or
+     * a newer one. In a set that took effect after the session expired, new voters that do not know the session would acknowledge
+     * it.
      */
     public void learn(VoterSet known) {
         if (known.version().compareTo(voters.version()) > 0) {
@@ -145,7 +146,7 @@ public final class SessionLease {
         return everAcknowledged && now - deadline() < 0;
     }
 
-    /** Until when this node may hold VIPs, as a clock reading. It has no meaning before the first confirmed round. */
+    /** The clock reading until which this node may hold VIPs. Undefined before the first confirmed round. */
     public long deadline() {
         return confirmedSend + leaseNanos;
     }
@@ -162,13 +163,13 @@ public final class SessionLease {
 
     /** The effect of an acknowledgement. */
     public enum RoundResult {
-        /** It belongs to no current round, or its sender is no voter of that round. */
+        /** The ack matches no current round, or its sender is not a voter in that round. */
         IRRELEVANT,
-        /** It counts, but there is no majority yet. */
+        /** The ack counts, but there is no majority yet. */
         COUNTED,
-        /** It completes the majority. */
+        /** The ack completes the majority. */
         CONFIRMED,
-        /** It completes the majority of a probe. */
+        /** The ack completes the majority of a probe. */
         PROBE_ANSWERED
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The voter's side of the bargain: what this node has promised to which session, and what it has promised never to do
+ * The voter's side of the lease protocol: what this node has promised to which session, and what it has promised never to do
  * again.
  *
  * <pre>
@@ -27,18 +27,16 @@ import java.util.OptionalLong;
  * never overtake a close.
  */
 public final class VoterTable {
-    /**
-     * The longest promise that a voter gives. A typing error in a configuration can then not block an expiry for hours.
-     */
+    /** The longest promise that a voter grants, so that a typo in a configuration cannot block an expiry for hours. */
     public static final Duration LONGEST_PROMISE = Duration.ofMinutes(2);
 
     /**
-     * A voter closes a session up to this long before its promise to it ends: it refuses renewals, and writes the close to
-     * disk. So the answer can leave as soon as the promise has ended, instead of after the disk.
+     * A voter closes a session up to this long before its promise to it ends: it refuses renewals, and writes the close to disk.
+     * The answer can then be sent as soon as the promise ends, without waiting for the disk.
      */
     public static final Duration AHEAD = Duration.ofMillis(15);
 
-    /** Finding the promises that have ended takes a pass over all, which must not be repeated for each session. */
+    /** Finding expired promises requires a full scan, which must not be repeated for each session. */
     private static final Duration FORGET_EVERY = Duration.ofSeconds(1);
 
     private final long startedAt;
@@ -49,8 +47,8 @@ public final class VoterTable {
     private long longestOnDiskNanos;
 
     /**
-     * @param record what was on disk
-     * @param now the clock reading at this voter's start
+     * @param record the persisted state
+     * @param now the clock reading when this voter started
      */
     public VoterTable(PromisedRecord record, long now) {
         this.record = record;
@@ -60,12 +58,12 @@ public final class VoterTable {
         this.quarantineNanos = ClockRate.stretch(record.longestPromiseNanos());
     }
 
-    /** What must be on disk before an answer with {@code persist} leaves. */
+    /** The state that must be on disk before an answer with {@code persist} is sent. */
     public PromisedRecord record() {
         return record;
     }
 
-    /** The record {@code durable}, an earlier result of {@link #record()}, is on disk. */
+    /** Records that {@code durable}, an earlier result of {@link #record()}, is on disk. */
     public void written(PromisedRecord durable) {
         longestOnDiskNanos = Math.max(longestOnDiskNanos, durable.longestPromiseNanos());
     }
@@ -76,7 +74,7 @@ public final class VoterTable {
     /**
      * An answer to a close.
      *
-     * @param due when it may leave at the earliest, as a clock reading
+     * @param due the earliest clock reading at which the answer may be sent
      */
     public record CloseAnswer(CloseVerdict verdict, boolean persist, long due) {}
 
@@ -84,7 +82,7 @@ public final class VoterTable {
     public record SettleAnswer(boolean settled, boolean persist) {}
 
     /**
-     * A session asks for an ack.
+     * Handles a renewal request.
      *
      * @param version the voter set under which the ack will be counted
      */
@@ -106,15 +104,15 @@ public final class VoterTable {
         if (nanos > record.longestPromiseNanos()) {
             record = record.withLongestPromise(nanos);
         }
-        // This also applies while an earlier answer's record is still being written: a restart before its end would
-        // forget this promise too.
+        // This also applies while an earlier answer's record is still being written: a restart before the write
+        // completes would forget this promise too.
         return new RenewAnswer(Optional.empty(), nanos > longestOnDiskNanos);
     }
 
-    /** The leader asks to close a session, or only whether this voter would close it. */
+    /** Handles the leader's request to close a session, or its dry run. */
     public CloseAnswer close(SessionId session, boolean dryRun, long now) {
         if (inQuarantine(now)) {
-            // Also if it was closed before the restart: its promise may not have ended yet.
+            // Even if the session was closed before the restart, because the promise may still be valid.
             return new CloseAnswer(CloseVerdict.QUARANTINED, false, now);
         }
         long promised = promisedUntil(session, now).orElse(now);
@@ -124,23 +122,23 @@ public final class VoterTable {
         if (dryRun) {
             return new CloseAnswer(CloseVerdict.CLOSED, false, now);
         }
-        // If it is closed already, the record is written again: the first write may not be on disk yet, and the answer
-        // must not leave before it is.
+        // If the session is already closed, the record is written again: the first write may not be on disk yet, and
+        // the answer must not be sent before it is.
         if (!isClosed(session)) {
             record = record.withClosed(session.node(), session.epoch());
         }
         return new CloseAnswer(CloseVerdict.CLOSED, true, promised);
     }
 
-    /** The leader asks this voter to acknowledge no more renewals under {@code version} or older. */
+    /** Handles the leader's request to stop acknowledging renewals under {@code version} or older. */
     public SettleAnswer settle(VoterSetVersion version, long now) {
         boolean settled = retire(version, now).isZero();
         return new SettleAnswer(settled, settled);
     }
 
     /**
-     * Acknowledges no more renewals under {@code version} or older. Returns how long it takes until all that were acknowledged
-     * have expired. That may leave this node only once {@link #record()} is on disk.
+     * Stops acknowledging renewals under {@code version} or older. Returns the time until all existing acks for those versions
+     * have expired. The result may be sent only once {@link #record()} is on disk.
      */
     public Duration retire(VoterSetVersion version, long now) {
         if (!hasRetired(version)) {
@@ -158,7 +156,7 @@ public final class VoterTable {
         return Duration.ofNanos(left);
     }
 
-    /** Whether this voter acknowledges nothing under {@code version} any more. */
+    /** Whether this voter has stopped acknowledging renewals under {@code version}. */
     public boolean hasRetired(VoterSetVersion version) {
         return version.compareTo(record.lowestVersion()) < 0;
     }
@@ -172,10 +170,7 @@ public final class VoterTable {
                 .reduce((a, b) -> a - b >= 0 ? a : b);
     }
 
-    /**
-     * Whether this voter has restarted so recently that promises from before may still be valid, which it has
-     * forgotten.
-     */
+    /** Whether this voter restarted so recently that promises it has forgotten may still be valid. */
     public boolean inQuarantine(long now) {
         return now - startedAt < quarantineNanos;
     }

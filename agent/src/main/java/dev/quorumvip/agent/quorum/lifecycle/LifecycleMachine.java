@@ -38,13 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings this node into its cluster, and knows whether it is in none yet, in one, or removed from it.
+ * Manages this node's membership: not yet in a cluster, a member, or removed.
  *
  * <ol>
  *   <li>Without a record of a cluster, {@link ClusterBootstrap} looks for one or founds one.
  *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts.
  *   <li>When the voters are known too, the {@link RunningMember} takes over.
- *   <li>When the cluster removes this node, it gives up all VIPs and records that it was removed.
+ *   <li>When the cluster removes this node, it releases all VIPs and records the removal.
  *   <li>When a recovery replaces the cluster, it does the same; {@link NodeRecovery} keeps the record.
  * </ol>
  *
@@ -55,7 +55,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-    /** How often to try to change the name: another node may give it up, or the feature level may rise. */
+    /** How often to retry a rename: another node may free the name, or the feature level may rise. */
     private static final Duration NAME_AGAIN = Duration.ofSeconds(10);
 
     /** How long the leader has to remove the peer of a former voter before that peer restarts by itself. */
@@ -121,8 +121,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     /**
-     * Starts the Raft peer if this node is a member already. That takes longest, so it overlaps with the rest of the agent's
-     * start. Call it before the loop starts.
+     * Starts the Raft peer if this node is a member already. This is the slowest step, so it overlaps with the rest of startup.
+     * Call before the loop starts.
      */
     public void resume() {
         host.membership().ifPresent(known -> {
@@ -143,7 +143,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         if (removed) {
             return;
         }
-        // Only the first peer of the founder begins a log. Its record names no other members until there are other
+        // Only the first peer of the founder initializes a log. Its record names no other members until there are other
         // voters.
         boolean founds = now.raftIncarnation() == 1 && now.contacts().equals(List.of(address.toString()));
         raftRuns = false;
@@ -160,7 +160,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private void proposeFirstEntries(Membership now) {
         Command.Found found =
                 new Command.Found(now.clusterId(), parts.self(), config.name(), address, recovery.numberFloor());
-        // A recovered cluster starts with the VIPs of the lost one, and not with those of the configuration.
+        // A recovered cluster starts with the VIPs of the lost cluster, not with those in the configuration.
         new FirstEntries(
                         loop,
                         parts.consensus(),
@@ -174,7 +174,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         host.stopPeer();
     }
 
-    /** Looks for this node's cluster, or gets it into one as its configuration says. Call it first on the loop. */
+    /** Looks for this node's cluster, or founds or joins one as configured. Must be the first call on the loop. */
     public void begin() {
         Membership known = membership;
         recovery.protocol().start();
@@ -197,7 +197,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         }
     }
 
-    /** What this node needs to found a cluster with these peers, including its earlier promises. */
+    /** Creates the state machine for founding a cluster with these peers, restoring this node's earlier promises. */
     private FoundingMachine founding(List<ClusterAddress> peers) {
         return new FoundingMachine(parts.self(), address, peers, host.foundingPromise(), random);
     }
@@ -272,7 +272,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return cluster == null || !raftRuns ? PeerState.STARTING : PeerState.MEMBER;
     }
 
-    /** Asks the agent at an address for its state, if this cluster's feature level allows it. Returns whether that is a first question. */
+    /**
+     * Asks the agent at an address for its state, if this cluster's feature level allows it. Returns true if the agent has not
+     * been asked recently.
+     */
     public boolean askState(ClusterAddress peer, int level) {
         Membership known = membership;
         if (known == null || removed || level < FeatureLevel.FOURTH.value()) {
@@ -290,7 +293,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return peers.of(peer, loop.now());
     }
 
-    /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */
+    /** Removes all VIPs from this node and releases them. Completes when the releases are committed. */
     public CompletableFuture<Void> stop() {
         stopping = true;
         joining.stop();
@@ -311,14 +314,17 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return stopped;
     }
 
-    /** Otherwise the next process would start the peer that has left its group, and find that out only after seconds. */
+    /**
+     * Discards the log of a peer that has left its group. Otherwise the next process would start that peer, and take seconds to
+     * detect the removal.
+     */
     private void dropLogIfLeft(Runnable then) {
         Membership known = membership;
         if (known == null || !parts.consensus().hasLeftGroup()) {
             then.run();
             return;
         }
-        // A recovery on this node needs the definitions, and its status the names of the members.
+        // A recovery on this node needs the definitions, and the status needs the member names.
         host.saveDefinitions(known.clusterId(), parts.consensus().applied());
         loop.whenDone(host.readDefinitions(known), (saved, failure) -> {
             write(withNewRaftPeer(Objects.requireNonNull(membership)));
@@ -334,7 +340,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return recovery;
     }
 
-    /** Why this member gets no change committed; empty if it does, or has not asked the others yet. */
+    /** Why this member cannot commit changes; empty if it can, or if it has not surveyed the other members yet. */
     public Optional<Outage> outage() {
         return recovery.protocol().outage();
     }
@@ -347,7 +353,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                         by.founder()));
     }
 
-    /** A recovery has replaced this node's cluster: removes all VIPs, and stops voting. */
+    /** Removes all VIPs and stops voting, after a recovery has replaced this node's cluster. */
     void retire() {
         M member = cluster;
         Membership known = membership;
@@ -404,7 +410,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return Optional.ofNullable(cluster);
     }
 
-    /** Whether this node's Raft peer runs. */
+    /** Whether this node's Raft peer is running. */
     public boolean raftRuns() {
         return raftRuns;
     }
@@ -491,8 +497,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     /**
-     * Answers lease messages before this node knows the cluster's voters: it may be one, has to keep its promises, and
-     * can give new ones.
+     * Answers lease messages before this node knows the cluster's voters: this node may be a voter, so it must keep its promises
+     * and can grant new ones.
      */
     private void beforeVotersAreKnown(NodeId sender, ClusterAddress from, Message.InCluster message) {
         switch (message) {
@@ -525,7 +531,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         }
     }
 
-    /** New log entries were applied, or the leader has changed. */
+    /** Called when log entries have been applied or the leader has changed. */
     public void consensusMoved() {
         wiring.leadershipSeen(parts.consensus().leadership());
         if (cluster != null) {
@@ -544,9 +550,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     /**
-     * Notices that this peer was removed while it was unreachable. No other peer sends it that change, so its own log
-     * goes on to list it as a voter. If the log still does so some seconds after the cluster has named other voters,
-     * the peer counts as removed.
+     * Detects that this peer was removed while it was unreachable. No other peer sends it that change, so its own log still lists
+     * it as a voter. If that persists for a few seconds after the cluster has reported other voters, the peer counts as removed.
      */
     private void watchOwnVote(VoterSet known) {
         if (known.contains(parts.self()) || watchesOwnVote || !believesToVote(known)) {
@@ -569,7 +574,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                         .isPresent();
     }
 
-    /** Starts a new Raft peer with an empty log. A peer that has left the Raft group can return to it only so. */
+    /** Starts a new Raft peer with an empty log. This is the only way to rejoin the Raft group after leaving it. */
     public void leftRaftGroup() {
         Membership known = membership;
         if (known == null || removed || stopping) {
@@ -595,7 +600,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return known.contacts().stream().map(ClusterAddress::parse).toList();
     }
 
-    // What happens to this node in its cluster.
+    // Callbacks from the running member.
 
     @Override
     public long raftIncarnation() {

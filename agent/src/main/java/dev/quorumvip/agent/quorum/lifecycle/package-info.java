@@ -1,4 +1,7 @@
-/** A node's way into its cluster and out of it, without I/O, threads or clocks. The agent and the simulation both run it. */
+/**
+ * The state machine by which a node joins and leaves its cluster. It uses no I/O, threads or clocks, so both the agent and the
+ * simulation run it.
+ */
 @NullMarked
 package dev.quorumvip.agent.quorum.lifecycle;
 

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays the end of a stopping agent while the cluster needs its vote.
+ * Delays the exit of a stopping agent while the cluster needs its vote.
  *
  * <pre>
  * After the stop has begun: tell the members, and ask whether they stay. Repeat that until the end.
@@ -39,12 +39,12 @@ public final class Departure {
     /** Well below the 15 s after which systemd kills the agent. */
     public static final Duration LIMIT = Duration.ofSeconds(8);
 
-    /** Moving a vote takes one promise and a few log entries. With a longer promise it would end halfway. */
+    /** Moving a vote takes one promise and a few log entries. With a longer promise the move would not finish in time. */
     public static final Duration LONGEST_PROMISE = Duration.ofSeconds(5);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
-    /** How long an answer counts, and how long this node waits while no vote moves. */
+    /** How long an answer stays valid, and how long this node waits while no vote moves. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private record Answer(boolean stays, long at) {}
@@ -85,9 +85,9 @@ public final class Departure {
     }
 
     /**
-     * Completes when this agent may end.
+     * Completes when this agent may exit.
      *
-     * @param epoch of this node's last session
+     * @param epoch the epoch of this node's last session
      * @param known the newest voters that this node knows of
      * @param understood whether the cluster's feature level is known to allow the messages
      */
@@ -180,7 +180,7 @@ public final class Departure {
         }
     }
 
-    /** Whether the cluster stops if only {@code staying} run, and this node's vote makes a difference to that. */
+    /** Whether the cluster loses its quorum if only {@code staying} keep running, and this node's vote is part of that quorum. */
     private boolean isNeeded(ClusterState state, Set<NodeId> staying) {
         VoterSet voters = state.voters().orElseThrow();
         return (voters.contains(self) && !voters.isMajority(staying))

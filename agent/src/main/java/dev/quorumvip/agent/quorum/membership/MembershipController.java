@@ -30,11 +30,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** On the leader: carries out the steps of {@link MembershipPlanner} one at a time, and sends beacons to silent members. */
+/** On the leader: executes the steps of {@link MembershipPlanner} one at a time, and sends beacons to silent members. */
 public final class MembershipController {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipController.class);
 
-    /** How long a voter may be silent before another member replaces it. A restart of an agent takes less. */
+    /** How long a voter may be silent before another member replaces it. An agent restarts faster than this. */
     public static final Duration LOST_AFTER = Duration.ofSeconds(10);
 
     private static final Duration BEACON_INTERVAL = Duration.ofMillis(500);
@@ -63,7 +63,9 @@ public final class MembershipController {
     private long nextMembershipStep;
     private boolean stepping;
 
-    /** @param lookAgain is called when the next step can be planned at once */
+    /**
+     * @param lookAgain called when the next step can be planned immediately
+     */
     public MembershipController(
             NodeId self,
             AgentLoop loop,
@@ -90,7 +92,7 @@ public final class MembershipController {
         this.lookAgain = lookAgain;
     }
 
-    /** Call it whenever this node is seen to lead. */
+    /** Call whenever this node is observed to be the leader. */
     public void leadingIn(long term) {
         reconfiguration.leadingIn(term);
     }
@@ -99,7 +101,7 @@ public final class MembershipController {
         leadingSince = now;
     }
 
-    /** Whether a step is under way. */
+    /** Whether a step is in progress. */
     public boolean stepping() {
         return stepping;
     }
@@ -108,7 +110,7 @@ public final class MembershipController {
         take(new Step.TransferLeadership(to));
     }
 
-    /** Takes the next step, unless one is under way. */
+    /** Starts the next step, unless one is in progress. */
     public void plan(ClusterState state, long now) {
         if (stepping || now - nextMembershipStep < 0) {
             return;
@@ -183,8 +185,8 @@ public final class MembershipController {
     }
 
     /**
-     * Only a single voter knows when the leases under its set end. So before it adds a second one, it retires the set and tells the
-     * Raft group. The other two of three can then complete the change without it.
+     * Retires a single-voter set and notifies the Raft group, before a second voter is added. Only the sole voter knows when the
+     * leases under its set end. The other two of three nodes can then complete the change without it.
      */
     private CompletableFuture<Void> announceSettling(Command.ChangeVoters change) {
         ClusterState state = consensus.applied().state();
@@ -234,7 +236,7 @@ public final class MembershipController {
         }
     }
 
-    /** From now on, members whose ports are blocked get no vote. */
+    /** Excludes members whose ports are blocked from becoming voters. */
     public void use(PortWatch watch) {
         ports = Optional.of(watch);
     }
@@ -252,7 +254,7 @@ public final class MembershipController {
         return running;
     }
 
-    /** Whether this node leads, and the other one has no part in any quorum. Its own replica may never learn that. */
+    /** Whether this node leads, and {@code node} is not part of any quorum. That node's own replica may never learn this. */
     boolean dismisses(NodeId node) {
         ClusterState state = consensus.applied().state();
         return consensus.leadership().leading()
@@ -263,8 +265,8 @@ public final class MembershipController {
     }
 
     /**
-     * Whether votes leave drained and stopping members. A leader of an older release would undo that, and its agent cannot read
-     * the messages. Only a voter can tell.
+     * Whether votes are moved off drained and stopping members. A leader of an older release would undo the move, and cannot read
+     * the messages. Only a voter can determine this.
      */
     public boolean movesVotes(ClusterState state) {
         return levels.allRead(state, FeatureLevel.THIRD);
@@ -279,7 +281,7 @@ public final class MembershipController {
                         .isPresent();
     }
 
-    /** How many failures the cluster survives, as this voter sees it. */
+    /** How many failures the cluster can tolerate, as this voter sees it. */
     public Tolerance failureTolerance(ClusterState state, long now) {
         return new QuorumHealth(
                         state,
@@ -329,15 +331,15 @@ public final class MembershipController {
     }
 
     /**
-     * No majority answers this node's datagrams. If it still leads, only Raft's connections work. It cannot end any
-     * session then, not even its own, so it steps down if the other voters are a majority without it.
+     * Called when no majority answers this node's datagrams. If this node still leads, only Raft's connections work. It then
+     * cannot expire any session, not even its own, so it steps down if the other voters are a majority without it.
      */
     public void cutOff() {
         if (loop.now() - leadingSince < liveSpan.toNanos()) {
             return;
         }
         VoterSet voters = consensus.applied().state().voters().orElse(null);
-        // While the two groups differ, voters may be dead although Raft has a majority. Only a leader can mend that.
+        // While the two groups differ, voters may be dead although Raft has a majority. Only a leader can repair that.
         if (voters != null
                 && voters.members().size() > voters.majority()
                 && voters.members().keySet().equals(consensus.raftMembers().keySet())) {

@@ -20,50 +20,46 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Plans the next step towards the intended lease voters, Raft group and members. The Raft group follows the lease
- * voters.
+ * Plans the next step towards the intended lease voters, Raft group and members. The Raft group follows the lease voters.
  *
- * <p>A node joins the Raft group before it becomes a lease voter, and leaves it after it has stopped being one. So the
- * nodes that can expire a lease can always commit that, too. The Raft group also grows to the next odd size before the
- * voters do: a change of the voter set takes as long as a lease, and the failure of one node must not stop the log in
- * that time. For the same reason it shrinks only after the voters have reached an odd size: until then, a former voter that
- * returns can make up the majority that completes the change or rolls it back.
+ * <p>A node joins the Raft group before it becomes a lease voter, and leaves it after it has stopped being one. So the nodes that
+ * can expire a lease can always commit the expiry. The Raft group also grows to the next odd size before the voters do: a change
+ * of the voter set takes as long as a lease, and the failure of one node must not stop the log in that time. For the same reason
+ * it shrinks only after the voters have reached an odd size: until then, a former voter that returns can make up the majority
+ * that completes the change or rolls it back.
  *
- * <p>A proposed change of voters may commit late, when the node that it adds has already left the Raft group again.
- * Group and voters could then differ more and more, until the leader is no voter, gets no renewals and can do nothing.
- * So a leader opens a new {@link ReconfigurationEpoch} for each change. Older changes that have not committed by then
- * never will.
+ * <p>A proposed change of voters may commit late, when the node that it adds has already left the Raft group again. The group and
+ * the voters could then diverge until the leader is not a voter, gets no renewals and can do nothing. So a leader opens a new
+ * {@link ReconfigurationEpoch} for each change. Older changes that have not committed by then never will.
  */
 public final class MembershipPlanner {
     private MembershipPlanner() {}
 
     /** One step. The next one is planned when this one has taken effect. */
     public sealed interface Step {
-        /** Commit this. */
+        /** Propose this command. */
         record Propose(Command command) implements Step {}
 
         /** Change the Raft group by one member. */
         record ChangeRaft(SortedMap<NodeId, RaftMember> members) implements Step {}
 
-        /**
-         * Have another node lead, because this leader does not get all renewals, or because it holds VIPs.
-         */
+        /** Transfer leadership, because this leader misses renewals or holds VIPs. */
         record TransferLeadership(NodeId to) implements Step {}
 
-        /** Give up leadership: this leader is no lease voter and knows no live voter that could take over. */
+        /** Step down: this leader is not a lease voter, and knows no live voter that could take over. */
         record StepDown() implements Step {}
     }
 
     /**
-     * What the leader sees.
+     * The leader's view of the cluster.
      *
      * @param raft the members of the Raft group
      * @param live members whose renewals arrive, with the number of their Raft peer
      * @param nodes which members can vote
-     * @param recent live members that were heard since the voters last changed. Others may have failed while that was survivable
-     * @param retired whether the leader acknowledges nothing under the current voter set any more
+     * @param recent live members heard from since the voters last changed. Others may have failed while that was survivable
+     * @param retired whether the leader has stopped acknowledging renewals under the current voter set
      * @param heirs members that could lead next
-     * @param suspectsOwnLink whether the leader's own link may be one that loses many datagrams
+     * @param suspectsOwnLink whether the leader's own link may be losing many datagrams
      * @param self the leader
      * @param own the epoch that this leader has opened and not used yet
      * @param next the epoch to open next, newer than all that this leader has tried to open
@@ -89,7 +85,7 @@ public final class MembershipPlanner {
             return Optional.empty();
         }
         if (!voters.get().contains(view.self)) {
-            // A witness is no heir, but may be the only voter.
+            // A witness is not among the successors, but may be the only voter.
             Stream<NodeId> others =
                     view.live.keySet().stream().filter(n -> !view.nodes.unfit().contains(n));
             return transfer(view, voters.get(), Stream.concat(view.heirs.all(), others))
@@ -174,7 +170,7 @@ public final class MembershipPlanner {
                         .thenComparing(new Zones(view.state, view.rules, then).fewestFirst()));
     }
 
-    /** Removes a node that is no voter from the Raft group; a dead one first. */
+    /** Removes a non-voter from the Raft group, preferring a dead one. */
     private static Optional<Step> trimRaft(View view, VoterSet voters, Predicate<NodeId> which) {
         return view.raft.keySet().stream()
                 .filter(n -> !voters.contains(n) && which.test(n) && leavesQuorum(view, n))
@@ -182,15 +178,15 @@ public final class MembershipPlanner {
                 .map(extra -> new Step.ChangeRaft(without(view.raft, extra)));
     }
 
-    /** Raft begins a removal without checking this, and cannot undo it. */
+    /** Whether a live majority remains after the removal. Raft starts a removal without checking this, and cannot undo it. */
     private static boolean leavesQuorum(View view, NodeId removed) {
         Set<NodeId> rest = without(view.raft, removed).keySet();
         return rest.stream().filter(view.recent::contains).count() > rest.size() / 2;
     }
 
     /**
-     * Whether a node is leaving and dead. It counts for the majority of the Raft group without helping, so it is
-     * removed before others join.
+     * Whether a node is leaving and dead. Such a node raises the Raft group's quorum size without voting, so it is removed before
+     * others join.
      */
     private static boolean isDeadForGood(View view, NodeId node) {
         return !view.live.containsKey(node) && VoterPlanner.isLeaving(view.state, node);
@@ -205,7 +201,7 @@ public final class MembershipPlanner {
                 && view.nodes.spares(view.state).contains(node);
     }
 
-    /** Hands leadership to the first of these nodes that can lead. */
+    /** Transfers leadership to the first of these nodes that can lead. */
     private static Optional<Step> transfer(View view, VoterSet voters, Stream<NodeId> heirs) {
         return heirs.filter(n -> !n.equals(view.self) && voters.contains(n) && view.raft.containsKey(n))
                 .<Step>map(Step.TransferLeadership::new)
@@ -213,7 +209,7 @@ public final class MembershipPlanner {
     }
 
     /**
-     * Removes a member that is leaving, after the change of voters has settled. Before that, the node has to answer.
+     * Removes a member that is leaving, after the change of voters has settled. Until then, the node must still answer requests.
      */
     private static Optional<Step> drop(View view) {
         if (view.state.settling().isPresent()) {
@@ -228,10 +224,11 @@ public final class MembershipPlanner {
     }
 
     /**
-     * Moves leadership away from a node that holds VIPs, so that the failure of one machine does not cause a failover
-     * and an election at once. This moves no VIP, and can wait for an heir of the first choice.
+     * Moves leadership away from a node that holds VIPs, so that the failure of one machine does not cause a failover and an
+     * election at once. This moves no VIP, and can wait for a first-choice successor.
      *
-     * <p>If the leader suspects its own link, any heir will do. Only another leader can tell whether the VIPs should move.
+     * <p>If the leader suspects its own link, any successor is acceptable. Only another leader can determine whether the VIPs
+     * should move.
      */
     private static Optional<Step> leaveHolder(View view, VoterSet voters) {
         if (!view.state.isHolder(view.self) || view.state.settling().isPresent()) {
@@ -257,7 +254,7 @@ public final class MembershipPlanner {
     /**
      * The members that could lead next.
      *
-     * @param able members that were heard just now and, as far as is known, can lead
+     * @param able members that were heard from recently and, as far as is known, can lead
      * @param secondChoice those of them that should lead only if no other can
      */
     public record Successors(Set<NodeId> able, Set<NodeId> secondChoice) {
@@ -267,7 +264,7 @@ public final class MembershipPlanner {
             secondChoice = Set.copyOf(secondChoice);
         }
 
-        /** All of them, the first choice first. */
+        /** All successors, with the first choices first. */
         public Stream<NodeId> all() {
             return new TreeSet<>(able).stream().sorted(Comparator.comparing(secondChoice::contains));
         }

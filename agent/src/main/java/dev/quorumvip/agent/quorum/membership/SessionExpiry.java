@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 
 /** On the leader: asks the voters to close lapsed sessions, and to settle a change of the voter set. */
 public final class SessionExpiry {
-    /** How long the leader waits for voters' answers before it repeats a question. */
+    /** How long the leader waits for voters' answers before it repeats a request. */
     public static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private static final Duration SETTLE_AGAIN = Duration.ofMillis(100);
-    /** Learns of lapsed sessions, and gets the answers of this node's own voter. */
+    /** Is notified of lapsed sessions, and receives the answers of this node's own voter. */
     public interface Listener {
         void lapsed(List<SessionId> sessions, long now);
 
@@ -64,13 +64,13 @@ public final class SessionExpiry {
         return expiry.busy();
     }
 
-    /** Forgets all answers, because leadership has changed. */
+    /** Discards all answers, because leadership has changed. */
     public void clear() {
         expiry.clear();
         settle.clear();
     }
 
-    /** Sends the questions that are due. */
+    /** Sends the requests that are due. */
     public void ask(ClusterState state, long now) {
         askToClose(state, now);
         settle.tick(state.settling(), now)
@@ -78,7 +78,7 @@ public final class SessionExpiry {
                         toVoters(former, new Message.Settle(state.clusterId().orElseThrow(), former.version())));
     }
 
-    /** Returns whether the answer was awaited. */
+    /** Records an answer, and returns whether it was expected. */
     public boolean answered(NodeId voter, Message.CloseReply reply) {
         return expiry.answered(voter, reply.session(), reply.version(), reply.dryRun(), reply.verdict());
     }
@@ -103,7 +103,7 @@ public final class SessionExpiry {
                 .isPresent();
     }
 
-    /** Nanoseconds until the first session is about to lapse; not positive if one is. */
+    /** Nanoseconds until the first session is about to lapse; zero or negative if one already is. */
     public long quietFor(ClusterState state) {
         return untilLapses(state).min().orElse(Long.MAX_VALUE) - VoterTable.AHEAD.toNanos();
     }
@@ -118,13 +118,13 @@ public final class SessionExpiry {
         return state.settling().isPresent() ? Math.min(next, SETTLE_AGAIN.toNanos()) : next;
     }
 
-    /** How long it takes until this voter's promise to each session ends. */
+    /** The time until this voter's promise to each session ends. */
     private LongStream untilLapses(ClusterState state) {
         long now = loop.now();
         return openSessions(state).mapToLong(session -> lapsesAt(session, now) - now);
     }
 
-    /** Asks the voters to close the sessions to which this voter's promise ends. */
+    /** Asks the voters to close the sessions for which this voter's promise is ending. */
     private void askToClose(ClusterState state, long now) {
         List<SessionId> lapsed = new ArrayList<>();
         if (!ownVoter.table().inQuarantine(now)) {
@@ -158,10 +158,7 @@ public final class SessionExpiry {
         return promised - shielded >= 0 ? promised : shielded;
     }
 
-    /**
-     * Sends a message to all voters. The other nodes come first, so that they can answer while this node's own voter
-     * works.
-     */
+    /** Sends a message to all voters. The other nodes come first, so that they can answer while the local voter handles it. */
     private void toVoters(VoterSet voters, Message message) {
         var others = new TreeMap<>(voters.members());
         others.remove(self);

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 /**
  * Chooses the next voter to add or to remove.
  *
- * <p>The number of voters is kept odd, up to {@link VoterRules#most}: an even number needs as large a majority as the
- * next odd number, and survives no more failures than the one below. So a single voter becomes three only when two more
- * members are there. A lost voter is replaced by first adding another member; but a voter that is dead and leaving is
- * removed first. New voters are taken from the zone with the fewest voters, and surplus ones are removed from the zone
- * with the most. No change is made after which the live voters would be no majority.
+ * <p>The number of voters is kept odd, up to {@link VoterRules#most}: an even number needs as large a majority as the next odd
+ * number, and survives no more failures than the one below. So a single voter becomes three only when two more members are
+ * available. A lost voter is replaced by first adding another member; but a voter that is dead and leaving is removed first. New
+ * voters are taken from the zone with the fewest voters, and surplus ones are removed from the zone with the most. No change is
+ * made after which the live voters would not be a majority.
  *
- * <p>A voter that is {@linkplain Availability#departing departing} is replaced by a spare that stays. Without one, it keeps
- * its vote, so that any majority of the voters serves after a shutdown. The set shrinks only for a drained voter that stops
- * when the quorum would otherwise end, and only until the voters that still run are a majority.
+ * <p>A voter that is {@linkplain Availability#departing departing} is replaced by a spare that stays. Without one, it keeps its
+ * vote, so that any majority of the voters serves after a shutdown. The set shrinks only for a drained voter that stops when the
+ * quorum would otherwise end, and only until the voters that still run are a majority.
  *
  * <p>With a {@linkplain ControlPlaneVotes control plane}, only its members vote, and a drain never shrinks the set.
  */
@@ -39,7 +39,7 @@ public final class VoterPlanner {
     /** The members that no majority can count on. */
     private final Set<NodeId> goingDown;
 
-    /** The best first. */
+    /** Sorted by preference, best first. */
     private final List<NodeId> spares;
 
     /** Adds or removes one voter. */
@@ -90,7 +90,7 @@ public final class VoterPlanner {
                 .toList();
     }
 
-    /** Moves a vote that a member outside the control plane has. A silent member of the control plane keeps its own. */
+    /** Moves a vote off a member outside the control plane. A silent control plane member keeps its vote. */
     private Optional<Change> towardsControlPlane() {
         List<NodeId> outside = inOrderOfRemoval(
                 voters().filter(ControlPlaneVotes.allowed(state).negate()));
@@ -177,7 +177,7 @@ public final class VoterPlanner {
         return Optional.of(new Change.Add(spares.getFirst()));
     }
 
-    /** Dead ones come first, and the leader last. */
+    /** Sorts dead voters first, and the leader last. */
     private List<NodeId> inOrderOfRemoval(Stream<NodeId> some) {
         return some.sorted(Comparator.<NodeId, Boolean>comparing(nodes.live()::contains)
                         .thenComparing(leader::equals)
@@ -197,7 +197,7 @@ public final class VoterPlanner {
                 .toList();
     }
 
-    /** Whether the node is leaving, or is no member any more. */
+    /** Whether the node is leaving, or is no longer a member. */
     static boolean isLeaving(ClusterState state, NodeId node) {
         return state.member(node).map(Member::leaving).orElse(true);
     }

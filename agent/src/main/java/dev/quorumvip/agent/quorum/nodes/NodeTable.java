@@ -43,14 +43,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node has reported about itself, and when. Placement, the failure tolerance and the status are derived from it;
- * safety does not depend on it. Every voter has its own, so a new leader knows as much as the former one.
+ * Stores each node's reports about itself, with their arrival times. Placement, the failure tolerance and the status are derived
+ * from this table; safety does not depend on it. Every voter keeps its own table, so a new leader knows as much as the former
+ * one.
  *
- * <p>An empty result means unknown: the node has not reported in its current session, or its report is too old ({@link
- * ReportKind}). Times are clock readings in nanoseconds.
+ * <p>An empty result means unknown: the node has not reported in its current session, or its report is too old
+ * ({@link ReportKind}). Times are clock readings in nanoseconds.
  */
 public final class NodeTable {
-    /** A node that is back is tested again, and the result is reported, within this time. */
+    /** A returning node is retested, and the result reported, within this time. */
     private static final Duration RETESTED = Duration.ofSeconds(5);
 
     private final Duration lease;
@@ -75,7 +76,7 @@ public final class NodeTable {
         this.lease = lease;
     }
 
-    /** Call it after each log entry. */
+    /** Call after each log entry. */
     public void observe(ClusterState state) {
         level = state.level();
         Set<NodeId> removed = state.removed();
@@ -83,7 +84,7 @@ public final class NodeTable {
         segments.values().forEach(nodes -> nodes.keySet().removeIf(removed::contains));
     }
 
-    /** Stores a renewal. Returns true if the node is back, has a new session, or its eligibility has changed. */
+    /** Stores a renewal. Returns true if the node has returned, has a new session, or its eligibility has changed. */
     public boolean heard(Renew renew, ClusterAddress from, long now) {
         Row row = row(renew.session());
         LastRenewal before = row.renewal;
@@ -95,7 +96,7 @@ public final class NodeTable {
         return before == null || before.sinceNanos() != last.sinceNanos() || before.eligible() != last.eligible();
     }
 
-    /** Also forgets the segments that the node has not mentioned for long, although it was alive. */
+    /** Refreshes the node's segments, and drops those that it has not reported for a long time while alive. */
     private void confirmSegments(NodeId node, LastRenewal last, long now) {
         for (Map<NodeId, SegmentHistory> nodes : segments.values()) {
             nodes.computeIfPresent(node, (same, history) -> {
@@ -135,7 +136,9 @@ public final class NodeTable {
         };
     }
 
-    /** Until all pages are here, the former report counts. Returns true if a new report counts now. */
+    /**
+     * Stores a page. The previous report stays in effect until all pages have arrived. Returns true if a new report took effect.
+     */
     private boolean store(Row row, Abilities page, long now) {
         Optional<AbilityReport> former = valid(row, row.abilities, ABILITIES, now);
         AbilityReport next = valid(row, row.newestAbilities, ABILITIES, now)
@@ -173,7 +176,7 @@ public final class NodeTable {
         return news;
     }
 
-    /** This report names no session, so it counts for the newest one. */
+    /** Stores a port report. It carries no session, so it is attributed to the node's newest one. */
     public void heard(NodeId node, Unreachable report, long now) {
         Row row = rows.computeIfAbsent(node, first -> new Row());
         row.ports = new Report<>(report, row.epoch, now);
@@ -200,7 +203,7 @@ public final class NodeTable {
         return Optional.ofNullable(rows.get(node));
     }
 
-    /** The node's last renewal, however old it is. */
+    /** The node's last renewal, regardless of its age. */
     public Optional<LastRenewal> of(NodeId node) {
         return find(node).flatMap(row -> Optional.ofNullable(row.renewal));
     }
@@ -224,21 +227,21 @@ public final class NodeTable {
         return of(node).<Set<GrantNumber>>map(last -> last.holdings().keySet()).orElse(Set.of());
     }
 
-    /** Nodes heard within {@code span}, with their Raft peers. */
+    /** Nodes heard from within {@code span}, with their Raft peers. */
     public SortedMap<NodeId, RaftMember> live(Duration span, long now) {
         SortedMap<NodeId, RaftMember> live = new TreeMap<>();
         eachWithin(span, now, (node, last) -> live.put(node, new RaftMember(last.address(), last.raftIncarnation())));
         return live;
     }
 
-    /** The sessions heard of within {@code span}. */
+    /** The sessions heard from within {@code span}. */
     public Set<SessionId> sessions(Duration span, long now) {
         Set<SessionId> sessions = new HashSet<>();
         eachWithin(span, now, (node, last) -> sessions.add(new SessionId(node, last.epoch())));
         return sessions;
     }
 
-    /** Nodes heard within {@code span} that report that they can hold VIPs. */
+    /** Nodes heard from within {@code span} that report that they can hold VIPs. */
     public Set<NodeId> eligible(Duration span, long now) {
         Set<NodeId> eligible = new HashSet<>();
         eachWithin(span, now, (node, last) -> {
@@ -271,12 +274,12 @@ public final class NodeTable {
         return !segments.isEmpty();
     }
 
-    /** What the node reports about a segment now. */
+    /** The node's current report about a segment. */
     public Optional<SegmentHistory> segment(String name, NodeId node, long now) {
         return Optional.ofNullable(segment(name).get(node)).filter(history -> isValid(node, history, now));
     }
 
-    /** Where the node has this address of a VIP that no agent has put there. */
+    /** The node's report that it has this VIP address although no agent added it. */
     public Optional<Stray> stray(NodeId node, InetAddress ip, long now) {
         return find(node).flatMap(row -> valid(row, row.strays.get(ip), STRAYS, now));
     }
@@ -293,13 +296,13 @@ public final class NodeTable {
      * The results of the port tests between nodes.
      *
      * @param blocked the ports of live nodes that others cannot reach
-     * @param untested nodes of whose links no result is known
+     * @param untested nodes whose links have no known result
      */
     public record PortResults(List<Blocked> blocked, Set<NodeId> untested) {}
 
     /**
-     * A node that gets no answer at all cannot tell a cut link from a stopped agent. This node can, by the renewals of both.
-     * Below feature level 4, nodes report only if a port is blocked.
+     * Combines the nodes' port reports. A node that gets no answer at all cannot distinguish a broken link from a stopped agent.
+     * This node can, because it receives the renewals of both. Below feature level 4, nodes report only if a port is blocked.
      */
     public PortResults ports(long now) {
         PortResults results = new PortResults(new ArrayList<>(), new HashSet<>());

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a node reports about itself besides its renewals, and the rule for all such reports (docs/adr/0053-the-node-table.md).
+ * The kinds of report that a node sends besides its renewals, and the rule that they share (docs/adr/0053-the-node-table.md).
  *
- * <p>A report is sent when it changes, and repeated after growing pauses, as in Trickle (RFC 6206). It is valid until the
+ * <p>A report is sent when it changes, and repeated at growing intervals, as in Trickle (RFC 6206). It is valid until the
  * sender's session ends or {@link #LIFETIME} has passed. Without a valid report, the state is unknown.
  */
 public enum ReportKind {
@@ -19,15 +19,15 @@ public enum ReportKind {
     STRAYS,
     FINDINGS;
 
-    /** Three repetitions in a row may be lost. */
+    /** Long enough to tolerate the loss of three consecutive repetitions. */
     public static final Duration LIFETIME = Duration.ofSeconds(35);
 
     static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     static final int GROWTH = 3;
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
-    /** What applies below feature level 4. */
-    @SuppressWarnings("ImmutableEnumChecker") // it does not know Optional
+    /** The timing below feature level 4. */
+    @SuppressWarnings("ImmutableEnumChecker") // the checker does not know Optional
     private final Optional<Pace> older;
 
     private record Pace(Duration longestPause, Duration lifetime) {}

@@ -1,4 +1,4 @@
-/** Whether the members reach each other's cluster ports. */
+/** Tests whether members can reach each other's cluster ports. */
 @NullMarked
 package dev.quorumvip.agent.quorum.reach;
 

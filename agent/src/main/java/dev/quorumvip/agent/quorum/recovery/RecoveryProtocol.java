@@ -28,37 +28,40 @@ import org.slf4j.LoggerFactory;
  * Replaces a lost cluster with a new one, and takes this node out of a cluster that was replaced.
  *
  * <ul>
- *   <li>After a request to recover: ask all members, and refuse unless the {@link Outage} allows it. Otherwise retire this
- *       node, and record that a new node founds the successor once all leases have expired.
- *   <li>After a notice that this node's cluster was replaced: retire this node at once, record it, then acknowledge.
+ *   <li>After a request to recover: ask all members, and refuse unless the {@link Outage} allows it. Otherwise retire this node,
+ *       and record that a new node founds the successor once all leases have expired.
+ *   <li>After a notice that this node's cluster was replaced: retire this node immediately, record it, then acknowledge.
  *   <li>After either is on disk: notify the other members, and answer each datagram of the old cluster with a notice.
  *   <li>After a notice of another recovery of the same cluster: the later one replaces the earlier one.
  * </ul>
  *
- * <p>Use it on the agent's loop.
+ * <p>Must be used on the agent's loop.
  */
 public final class RecoveryProtocol {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryProtocol.class);
 
-    /** A survey has to end well within the time limit of a REST request. */
+    /** A survey must finish well within the timeout of a REST request. */
     private static final int SURVEY_ROUNDS = 6;
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
 
-    /** A majority that has answered for this long has had the time to start its Raft peers and to elect a leader. */
+    /** A majority that has answered for this long has had time to start its Raft peers and elect a leader. */
     private static final Duration STARTING = Duration.ofSeconds(10);
 
-    /** A start or an election takes less, and needs no survey. */
+    /** A startup or an election is shorter than this, and needs no survey. */
     private static final Duration LASTING = Duration.ofSeconds(2);
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-    /** During an outage, so many members are asked all the time besides the voters. In a large cluster, all would be too many. */
+    /**
+     * The number of members that are polled during an outage, in addition to the voters. Polling all would be too costly in a
+     * large cluster.
+     */
     private static final int WATCHED = 8;
 
     /** The node on which the protocol runs. */
     public interface Host {
-        /** This node's cluster, also if that was replaced. */
+        /** This node's cluster, even if it was replaced. */
         Optional<UUID> clusterId();
 
         /** Whether its cluster has removed this node. */
@@ -66,7 +69,7 @@ public final class RecoveryProtocol {
 
         boolean hasQuorum();
 
-        /** Whether this node votes, and its Raft peer knows no leader. Leases may be renewed all the same. */
+        /** Whether this node votes, and its Raft peer knows no leader. Leases may be renewed regardless. */
         default boolean lacksLeader() {
             return false;
         }
@@ -81,16 +84,16 @@ public final class RecoveryProtocol {
         /** The voters' addresses in the data directory, which are known before {@link #voters} are. */
         List<ClusterAddress> contacts();
 
-        /** The newest definitions as last read from disk. Does not wait, and starts to read them again. */
+        /** The newest definitions as last read from disk. Does not block, and triggers a new read. */
         Optional<SavedDefinitions> definitions();
 
         /** How long a lease of this cluster may last after this node has stopped voting. */
         Duration longestLease();
 
-        /** Removes all VIPs and stops voting, for good. */
+        /** Permanently removes all VIPs and stops voting. */
         void retire();
 
-        /** Writes the record, after those before it. Runs {@code then} on the loop once it is on disk. */
+        /** Writes the record, after all earlier ones. Runs {@code then} on the loop once it is on disk. */
         void write(RecoveryRecord record, Runnable then);
     }
 
@@ -105,14 +108,16 @@ public final class RecoveryProtocol {
     private boolean wasAsked;
     private long workedAt;
 
-    /** The last survey of the present outage, and since when no more members have answered than in it. */
+    /** The last survey of the current outage, and the time at which a new member last started to answer. */
     private Optional<MemberSurvey> latest = Optional.empty();
 
     private long unchangedSince;
     private Optional<RecoveryRecord> record;
     private CompletableFuture<Void> onDisk = CompletableFuture.completedFuture(null);
 
-    /** @param record what the disk has */
+    /**
+     * @param record the persisted record
+     */
     public RecoveryProtocol(
             NodeId self,
             ClusterAddress address,
@@ -129,12 +134,12 @@ public final class RecoveryProtocol {
         this.notices = new RetirementNotices(self, address, loop, outbox);
     }
 
-    /** Continues to notify the members of replaced clusters. */
+    /** Resumes notifying the members of replaced clusters. */
     public void start() {
         record.ifPresent(notices::announce);
     }
 
-    /** From now on, surveys the members whenever this node has had no quorum or no leader for a while. */
+    /** Starts surveying the members whenever this node has had no quorum or no leader for a while. */
     public void watchOutages() {
         if (!watching) {
             watching = true;
@@ -171,8 +176,8 @@ public final class RecoveryProtocol {
     }
 
     private void askWatched(MemberSurvey survey) {
-        // Releases before 0.3.0 would log the question as garbage. Their other datagrams are overheard.
-        // If another member asks, the feature level on this node's disk is probably outdated.
+        // Releases before 0.3.0 would log the request as malformed, so the survey relies on their other datagrams. If
+        // another member asks, the feature level on this node's disk is probably outdated.
         if (wasAsked
                 || host.definitions()
                         .filter(saved -> saved.level() < FeatureLevel.THIRD.value())
@@ -192,7 +197,7 @@ public final class RecoveryProtocol {
         return watched(survey).stream().anyMatch(member -> survey.answers(member) && !before.answers(member));
     }
 
-    /** Why this member gets no change committed; empty if it does, or has not asked the others yet. */
+    /** Why this member cannot commit changes; empty if it can, or if it has not surveyed the other members yet. */
     public Optional<Outage> outage() {
         return latest.filter(any -> hasOutage()).map(survey -> {
             Outage.Kind kind = kindOf(survey);
@@ -242,7 +247,7 @@ public final class RecoveryProtocol {
         return record.filter(known -> known.retires(clusterId)).isPresent();
     }
 
-    /** The cluster that has replaced this node's. */
+    /** The cluster that has replaced this node's cluster. */
     public Optional<RecoveredCluster> replacedBy() {
         return host.clusterId().filter(this::retires).flatMap(own -> record).map(RecoveryRecord::successor);
     }
@@ -252,7 +257,7 @@ public final class RecoveryProtocol {
         return replacedBy().map(RecoveredCluster::id).or(host::clusterId);
     }
 
-    /** Handles a datagram. Returns true if no other part of the agent may see it. */
+    /** Handles a datagram. Returns true if it was consumed and must not be passed on. */
     public boolean received(NodeId sender, ClusterAddress from, Message message) {
         switch (message) {
             case Recovery.Replaced notice -> replaced(from, notice);
@@ -261,7 +266,7 @@ public final class RecoveryProtocol {
             case Recovery.Answer answer -> surveysOf(answer.clusterId()).forEach(s -> s.heard(sender, from, answer));
             case Message.InCluster inside
             when retires(inside.clusterId()) -> {
-                // Two retired nodes would answer each other's removals for ever.
+                // Two retired nodes would answer each other's removals forever.
                 if (!(inside instanceof Message.Notice)) {
                     notices.answer(sender, from, inside.clusterId());
                 }
@@ -269,7 +274,7 @@ public final class RecoveryProtocol {
             // A restarted member asks to join its own cluster, and must not be admitted to the new one.
             case Message.Join join when notices.awaits(from) -> notices.notifyNow(from);
             default -> {
-                // A node that is in no cluster tells its level too.
+                // A node outside any cluster also reports its level.
                 if (!surveys.isEmpty()
                         && message instanceof Message.InCluster inside
                         && !(inside instanceof Message.LevelReply)) {
@@ -329,7 +334,7 @@ public final class RecoveryProtocol {
         var unused = onDisk.thenRun(() -> outbox.send(from, new Recovery.Noted(notice.clusterId(), by.id())));
     }
 
-    /** Asks the members of {@link #target}, which must exist, for a while. */
+    /** Surveys the members of {@link #target}, which must exist, for several rounds. */
     public CompletableFuture<MemberSurvey> survey() {
         return survey(this::askAll);
     }
@@ -350,7 +355,8 @@ public final class RecoveryProtocol {
 
     private void addKnownMembers(MemberSurvey survey) {
         if (!host.clusterId().equals(Optional.of(survey.clusterId()))) {
-            // Of a cluster that it has only heard of, this node knows the founder, and who may have joined it.
+            // For a cluster that it has only heard of, this node knows the founder and the members that may have
+            // joined.
             record.ifPresent(known -> {
                 survey.addVoters(0, List.of(known.successor().founder()));
                 known.retired().forEach(retired -> {
@@ -380,7 +386,7 @@ public final class RecoveryProtocol {
     private void askAll(MemberSurvey survey) {
         outbox.sendToAll(survey.members(), new Recovery.Ask(survey.clusterId()));
         if (hasOlderReleases(survey.clusterId())) {
-            // They drop the question, but answer this with a beacon.
+            // Older releases drop that request, but answer a Hello with a beacon.
             outbox.sendToAll(survey.members(), new Message.Founding.Hello(self, address));
         }
     }
@@ -416,8 +422,7 @@ public final class RecoveryProtocol {
     }
 
     /**
-     * Replaces the surveyed cluster, unless {@link #refusal} forbids it. Once that is {@link #onDisk}, the agent has to
-     * start again.
+     * Replaces the surveyed cluster, unless {@link #refusal} forbids it. Once that is {@link #onDisk}, the agent must restart.
      */
     public Optional<Denial> recover(
             MemberSurvey survey, SavedDefinitions definitions, UUID successor, long nowEpochMillis) {
@@ -432,7 +437,7 @@ public final class RecoveryProtocol {
         return refusal;
     }
 
-    /** Records that a new node joins the surveyed successor. Once that is {@link #onDisk}, the agent has to start again. */
+    /** Records that a new node joins the surveyed successor. Once that is {@link #onDisk}, the agent must restart. */
     public Optional<Denial> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
         RecoveryRecord known = record.orElseThrow();
         if (!known.successor().id().equals(survey.clusterId())
@@ -446,12 +451,12 @@ public final class RecoveryProtocol {
         return Optional.empty();
     }
 
-    /** The new node has taken everything over into the successor. */
+    /** Records that the new node has migrated everything to the successor cluster. */
     public void finished() {
         record.ifPresent(known -> write(known.withNext(Optional.empty())));
     }
 
-    /** A node that was about to found a cluster gives that up. One that rejoins continues. */
+    /** Retires the cluster. A pending founding is abandoned, but a pending rejoin continues. */
     private void supersede(RecoveredCluster by, UUID clusterId) {
         supersede(by, newSurvey(clusterId), record.flatMap(RecoveryRecord::next).filter(next -> !next.founds()));
     }

@@ -1,4 +1,4 @@
-/** Replaces a cluster that has lost the majority of its voters. {@link RecoveryProtocol} has the rules. */
+/** Replaces a cluster that has lost the majority of its voters. {@link RecoveryProtocol} implements the rules. */
 @NullMarked
 package dev.quorumvip.agent.quorum.recovery;
 

@@ -6,17 +6,16 @@ import dev.quorumvip.agent.runtime.LeaseWork;
 import java.time.Duration;
 
 /**
- * When this node renews its lease next: after the renew interval, with two exceptions.
+ * Schedules this node's lease renewals: one per renew interval, with two exceptions.
  *
- * <p>After a renewal that all voters answered at once, the next one comes 1.4 intervals later. That is a third less work for a
- * node that has nothing else to do. The next one after a missing or late answer comes after one interval again, so a lease
- * survives the loss of as many renewals in a row as before. 1.4 intervals are less than half of the silence after which
- * Raft holds an election, so renewals still replace Raft's heartbeats.
+ * <p>If all voters answered a renewal promptly, the next one follows after 1.4 intervals, which saves an idle node a third of its
+ * work. After a missing or late answer the delay is one interval again, so a lease still survives the same number of consecutive
+ * lost renewals. 1.4 intervals are less than half of Raft's election timeout, so renewals still replace Raft's heartbeats.
  *
- * <p>And a node renews right after the leader, so that agents wake up once for both.
+ * <p>A node also renews right after the leader does, so that agents wake up once for both renewals.
  */
 public final class RenewalPace {
-    /** A renewal that waited for all answers for less than a fifth of the interval was answered at once. */
+    /** A renewal was answered promptly if all answers arrived within a fifth of the interval. */
     private static final int AT_ONCE = 5;
 
     private final AgentLoop loop;
@@ -30,7 +29,9 @@ public final class RenewalPace {
     /** Sends a renewal. */
     @FunctionalInterface
     public interface Renewal {
-        /** @param calm whether the leader has just renewed, on time, and the last renewal was answered at once */
+        /**
+         * @param calm whether the leader has just renewed, on time, and the last renewal was answered promptly
+         */
         void send(boolean calm);
     }
 
@@ -42,12 +43,12 @@ public final class RenewalPace {
         this.next = new Alarm(loop, (LeaseWork) this::renew);
     }
 
-    /** Renews now, and from then on again and again. */
+    /** Renews now, and then periodically. */
     public void renew() {
         renewWithin(interval, false);
     }
 
-    /** The leader has just renewed its lease. Its next renewal should come a little before this node's own time. */
+    /** Called when the leader has renewed its lease. The leader's next renewal should arrive shortly before this node's timer. */
     public void leaderRenewed() {
         long passed = loop.now() - last;
         if (passed >= interval / 2) {
@@ -55,7 +56,7 @@ public final class RenewalPace {
         }
     }
 
-    /** All voters have answered the last renewal. */
+    /** Called when all voters have answered the last renewal. */
     public void answered(boolean leading) {
         long passed = loop.now() - last;
         if (passed * AT_ONCE < interval) {
@@ -71,7 +72,7 @@ public final class RenewalPace {
         renewal.send(calm);
     }
 
-    /** Leaves the leader a tenth of the time more. */
+    /** Adds a tenth, so that the leader renews first. */
     private static long withLeader(long nanos) {
         return nanos + nanos / 10;
     }

@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's session: opens it, renews its lease, and knows which VIPs are assigned to it.
+ * Manages this node's session: opens it, renews its lease, and tracks which VIPs are assigned to it.
  *
  * <pre>
  * After the node became a member: write the next epoch to disk, and propose to open a session with it.
@@ -57,32 +57,32 @@ public final class SessionClient {
     private static final Logger LOG = LoggerFactory.getLogger(SessionClient.class);
 
     /**
-     * The pause between proposals to open a session. It is short, because a proposal fails immediately only while the
-     * Raft peer starts, which takes less than a second. Other failures take seconds by themselves.
+     * The delay between proposals to open a session. It is short, because a proposal fails immediately only while the Raft peer
+     * starts, which takes less than a second. Other failures take seconds by themselves.
      */
     private static final Duration RETRY_AFTER = Duration.ofMillis(25);
 
-    /** After this many refusals by the leader, about two seconds, the reason is logged. */
+    /** The reason is logged after this many refusals by the leader, which take about two seconds. */
     private static final int REFUSALS_BEFORE_WARNING = 80;
 
     private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(1);
 
     /**
-     * The shortest time between a round and an additional one. It is longer than a round trip, and more rounds would
-     * not help a slow machine.
+     * The minimum time between a round and an additional one. It is longer than a round trip, and more rounds would not help a
+     * slow machine.
      */
     private static final Duration MIN_BETWEEN_ROUNDS = Duration.ofMillis(20);
 
     /**
-     * After this many rounds without a majority, a node whose lease has expired asks for no more promises. Perhaps the
-     * voters hear it and it does not hear them. Its renewals would then keep its VIPs from moving for ever.
+     * After this many rounds without a majority, a node whose lease has expired stops requesting promises. If the link only works
+     * towards the voters, its renewals would otherwise block the failover of its VIPs forever.
      */
     private static final int PROBE_AFTER = 5;
 
     /** A replica learns of a commit with the next heartbeat, so a shorter lag is normal. */
     private static final Duration LAG_ALLOWED = Duration.ofSeconds(1);
 
-    /** What this class asks the agent, and what it reports to it. */
+    /** The session's callbacks into the agent. */
     public interface Events {
         /** The node's state, for the renewal of this round. */
         NodeReport report(long round);
@@ -93,7 +93,7 @@ public final class SessionClient {
         /** A renewal is about to be sent to the voters, which may include this node. */
         void renewing(Message.Renew renew);
 
-        /** The old session, if there was one, is over. Its VIPs must not be bound any more. */
+        /** The old session, if there was one, has ended. Its VIPs must not be bound any more. */
         void sessionChanged();
 
         /** The lease was extended, or assignments changed: bind and unbind addresses accordingly. */
@@ -112,7 +112,7 @@ public final class SessionClient {
     }
 
     /**
-     * What a renewal says about the node besides its session.
+     * What a renewal reports about the node besides its session.
      *
      * @param eligible whether it can get VIPs
      * @param raftIncarnation the number of its current Raft peer
@@ -155,12 +155,12 @@ public final class SessionClient {
     private boolean caughtUp;
     private boolean opening;
 
-    /** A proposal to open a session that has failed and waits to be repeated. */
+    /** A failed proposal to open a session, waiting to be retried. */
     private @Nullable Runnable retry;
 
     private int refusals;
 
-    /** The rounds since a majority answered one, of this and earlier sessions. */
+    /** The number of rounds since a majority last answered, across sessions. */
     private long unanswered;
 
     private boolean stopping;
@@ -212,8 +212,8 @@ public final class SessionClient {
     }
 
     /**
-     * Whether an earlier process of this node had sessions; true until that is known. A process can lose its first
-     * session and open another, so the epoch alone does not tell.
+     * Whether an earlier process of this node had sessions; true until that is known. A process can lose its first session and
+     * open another, so the epoch alone is not sufficient.
      */
     public boolean restarted() {
         return firstEpoch != 1;
@@ -228,12 +228,12 @@ public final class SessionClient {
         return book;
     }
 
-    /** What this node's replica of the log says about the members' sessions. */
+    /** The members' sessions according to this node's replica. */
     public SessionViews views() {
         return views;
     }
 
-    /** When this voter answered last, by the monotonic clock. */
+    /** When this voter last answered, by the monotonic clock. */
     public Optional<Long> lastAnswerFrom(NodeId voter) {
         return Optional.ofNullable(lastAnswer.get(voter));
     }
@@ -248,7 +248,7 @@ public final class SessionClient {
         return lease != null && !recipients.askedAll();
     }
 
-    /** Whether the lease has expired, and no majority has answered for twice the rounds that lead to probes. */
+    /** Whether the lease has expired, and no majority has answered for twice the number of rounds that triggers probing. */
     public boolean cutOff() {
         return unanswered > 2 * PROBE_AFTER && (lease == null || !lease.validAt(loop.now()));
     }
@@ -258,7 +258,7 @@ public final class SessionClient {
         return newestIndexHeard;
     }
 
-    /** Whether this node's replica of the log has been behind those of the voters for longer than a commit takes. */
+    /** Whether this node's replica of the log has lagged behind the voters' replicas for longer than a commit takes. */
     public boolean lagsAt(long now) {
         return behind && now - behindSince > LAG_ALLOWED.toNanos();
     }
@@ -269,23 +269,24 @@ public final class SessionClient {
     }
 
     /**
-     * Whether this node is a voter and has not yet applied the log up to where it was when the node started. Until then
-     * it answers late, so the cluster may lose its majority if another voter stops.
+     * Whether this node is a voter and has not yet applied the log up to the cluster's index at the time the node started. Until
+     * then it answers late, so the cluster may lose its majority if another voter stops.
      */
     public boolean catchesUp() {
         lookWhetherCaughtUp(consensus.applied());
         return !caughtUp && voters.members().containsKey(self);
     }
 
-    /** Opens no further session. The current one is still renewed, until all grants are released. */
+    /** Stops opening sessions. The current session is still renewed until all grants are released. */
     public void stop() {
         stopping = true;
     }
 
     /**
-     * Renews the lease, or opens a session if there is none. Call it at each renewal interval.
+     * Renews the lease, or opens a session if there is none. Call at each renewal interval.
      *
-     * @param liveLeader the leader, if it was heard this moment and all is well. Then a majority with it may be enough
+     * @param liveLeader the leader, if it was just heard from and the cluster is healthy. The renewal may then go only to a
+     *     majority that includes the leader
      */
     public void tick(Optional<NodeId> liveLeader) {
         if (removed) {
@@ -358,7 +359,7 @@ public final class SessionClient {
         long now = loop.now();
         lastAnswer.put(voter, now);
         recipients.acknowledged(voter, ack.round());
-        // The ack counts first. Acting on its news may take longer than what was left of the lease.
+        // Count the ack first, because processing its content may take longer than the rest of the lease.
         RoundResult result = count(voter, ack, now);
         learn(ack.known());
         if (!voter.equals(self) && ack.known().leader().isPresent()) {
@@ -376,8 +377,8 @@ public final class SessionClient {
         if (current == null || !current.session().equals(ack.session())) {
             return RoundResult.IRRELEVANT;
         }
-        // As soon as the lease is valid, catchesUp() takes the newest index as its target. That must include this
-        // ack's.
+        // As soon as the lease is valid, catchesUp() takes the newest index as its target. The target must include this
+        // ack's index.
         newestIndexHeard = Math.max(newestIndexHeard, ack.known().appliedIndex());
         long marginBefore = current.remainingAt(now);
         RoundResult result = current.acknowledged(voter, ack.round(), ack.version());
@@ -409,10 +410,7 @@ public final class SessionClient {
         }
     }
 
-    /**
-     * Handles what a voter's replica of the log says about this node. It may be outdated, or about a node that had this
-     * address before.
-     */
+    /** Handles a voter's applied state for this node. The state may be stale, or concern a node that had this address before. */
     public void learn(Knowledge known) {
         if (removed || !known.about().equals(self)) {
             return;
@@ -442,7 +440,7 @@ public final class SessionClient {
         }
     }
 
-    /** Learns of a newer voter set. Acks of the current session may still be counted under an older one. */
+    /** Records a newer voter set. Acks of the current session may still be counted under an older one. */
     public void learn(VoterSet known) {
         if (known.version().compareTo(voters.version()) > 0) {
             voters = known;
@@ -463,7 +461,7 @@ public final class SessionClient {
 
     private void lookWhetherCaughtUp(Consensus.Applied applied) {
         // A valid lease means that a majority has reported its last index. Only the first one counts, since the log may
-        // grow all the time.
+        // grow continuously.
         if (catchUpTo == 0 && lease != null && lease.validAt(loop.now())) {
             catchUpTo = newestIndexHeard;
         }
@@ -503,7 +501,8 @@ public final class SessionClient {
      * Proposes to open a session, until the log accepts or refuses it.
      *
      * @param before the voter set that was known before this session was first proposed, so before it could be open
-     * @param first whether no earlier proposal of it can be in the log. One that seemed to fail may have been committed
+     * @param first whether no earlier proposal of this session can be in the log. A proposal that seemed to fail may have been
+     *     committed
      */
     private void propose(SessionId session, VoterSet before, boolean first) {
         if (stopping || removed) {
@@ -525,7 +524,7 @@ public final class SessionClient {
                 });
     }
 
-    /** Repeats a failed proposal to open a session now, if there is one. Call it when the Raft peer has started. */
+    /** Retries a failed proposal to open a session immediately, if there is one. Call when the Raft peer has started. */
     public void retryOpening() {
         Runnable waiting = retry;
         retry = null;
@@ -539,8 +538,8 @@ public final class SessionClient {
     }
 
     /**
-     * Logs the leader's reason, but not in the first seconds: after a restart, the leader may still have renewals of
-     * the former process.
+     * Logs the leader's reason, but not in the first few seconds: after a restart, the leader may still have recent renewals from
+     * the previous process.
      */
     private void warnIfRefusedForLong(@Nullable Throwable failure) {
         if (failure instanceof LeaderRefusedException && ++refusals == REFUSALS_BEFORE_WARNING) {
@@ -590,7 +589,7 @@ public final class SessionClient {
         return book.release(grant);
     }
 
-    /** Numbers this node's sessions, also across restarts. */
+    /** Allocates this node's session epochs, which increase across restarts. */
     @FunctionalInterface
     public interface EpochSource {
         /**

@@ -36,15 +36,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts, replaces and stops this node's Raft peer. That may take seconds, so it happens on a separate thread.
  *
- * <p>Call its methods from the agent's loop.
+ * <p>All methods must be called on the agent's loop.
  */
 public final class RaftPeerSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeerSupervisor.class);
 
-    /** How long a peer that is replaced waits for the leader's answers. Without them, clients get 503. */
+    /** How long a peer that is being replaced waits for the leader's answers. Without them, clients get 503. */
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
 
-    /** How long a start is left alone by what only people read. */
+    /** How long to defer the replay of earlier events after startup, because they are only informational. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
     private final NodeParts parts;
@@ -63,7 +63,7 @@ public final class RaftPeerSupervisor {
     private SortedMap<NodeId, RaftMember> voters = new TreeMap<>();
 
     /**
-     * @param view this node's own view of the cluster, for nodes that ask while it leads
+     * @param view this node's own view of the cluster, served to other nodes while this node leads
      * @param changed called when new log entries were applied, or the leader has changed
      * @param leftGroup called when this peer has been removed from the Raft group
      */
@@ -99,9 +99,9 @@ public final class RaftPeerSupervisor {
     }
 
     /**
-     * Starts a peer with this incarnation number. It replaces the former one, even if that is still starting.
+     * Starts a peer with this incarnation number. It replaces the previous peer, even one that is still starting.
      *
-     * @param founds whether the peer has to begin a new log, unless it has one
+     * @param founds whether the peer must initialize a new log if it has none
      */
     public void start(Membership membership, boolean founds, Runnable started) {
         consensus.expectNext();
@@ -139,7 +139,7 @@ public final class RaftPeerSupervisor {
         moved.raise();
     }
 
-    /** Adds the events from before this start. The peer began with a snapshot, which has their result only. */
+    /** Adds the events from before this start. The peer started from a snapshot, which contains only their result. */
     private void tellEarlier(RatisConsensus peer) {
         List<ClusterEvent> earlier = new ArrayList<>();
         try {

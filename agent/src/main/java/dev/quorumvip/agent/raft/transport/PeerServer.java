@@ -23,29 +23,29 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Answers calls. Each request runs on a virtual thread; everything else runs on Netty's thread. */
+/** Serves RPCs from peers. Each request runs on a virtual thread; everything else runs on Netty's thread. */
 public final class PeerServer implements AutoCloseable {
-    /** For each connection. */
+    /** The stream limit per connection. */
     static final int STREAMS_MAX = 64;
 
     private static final int HEADER_BYTES_MAX = 2_048;
 
-    /** Of all requests that are being answered. */
+    /** The limit on the total size of all requests in progress. */
     private static final int REQUEST_BYTES_MAX = 4 << 20;
 
-    /** What a request costs beside its message: a thread and its stack. */
+    /** The cost of a request in addition to its message: a thread and its stack. */
     private static final int REQUEST_OVERHEAD_BYTES = 4 << 10;
 
-    /** For the first request of a call. No agent waits longer for the answer. */
+    /** The timeout for the first request of a call. No agent waits longer than this for the answer. */
     private static final Duration FIRST_REQUEST = Duration.ofSeconds(10);
 
-    /** For a connection without calls. */
+    /** The timeout for a connection without calls. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private static final int RESETS_EACH_SECOND_MAX = 500;
     private static final Duration CLOSING = Duration.ofSeconds(1);
 
-    /** Answers the requests of one method. The requests of one call come one after the other. */
+    /** Answers the requests of one method. The requests of one call are handled sequentially. */
     @FunctionalInterface
     public interface Answer {
         /** @throws IOException whose message is sent to the caller */
@@ -75,12 +75,12 @@ public final class PeerServer implements AutoCloseable {
                 .build();
     }
 
-    /** Begins to listen. */
+    /** Starts listening. */
     public void start() throws IOException {
         server.start();
     }
 
-    /** Stops listening, and ends the connections. The port is free when this returns. */
+    /** Stops listening, and closes the connections. The port is free when this returns. */
     @Override
     public void close() {
         server.shutdownNow();
@@ -134,7 +134,7 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
-    /** gRPC refuses a message that is too large by itself, and tells only its tracers. */
+    /** Logs oversized messages. gRPC rejects them by itself, and notifies only its tracers. */
     private final class TooLarge extends ServerStreamTracer.Factory {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -156,7 +156,7 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
-    /** One call. Later releases send one request in it, and 0.1.0 sends many. */
+    /** One call. Release 0.1.0 sends many requests per call, and later releases send one. */
     private final class Call extends ServerCall.Listener<byte[]> {
         private final ServerCall<byte[], byte[]> call;
         private final Answer answer;

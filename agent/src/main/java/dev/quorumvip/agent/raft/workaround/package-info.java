@@ -1,6 +1,6 @@
 /**
- * Work-arounds for bugs of Apache Ratis 3.3.0. {@code docs/internals/RATIS.md} lists them. {@code RatisBugsTest} shows each bug:
- * when such a test fails with a newer Ratis, its work-around can go.
+ * Workarounds for bugs in Apache Ratis 3.3.0, listed in {@code docs/internals/RATIS.md}. {@code RatisBugsTest} reproduces each
+ * bug. When one of its tests fails with a newer Ratis, the matching workaround can be removed.
  */
 @NullMarked
 package dev.quorumvip.agent.raft.workaround;

@@ -1,4 +1,4 @@
-/** Reads text and YAML files that users have written, and reports errors with their line. */
+/** Reads user-written text and YAML files, and reports errors with line numbers. */
 @NullMarked
 package dev.quorumvip.agent.runtime.files;
 

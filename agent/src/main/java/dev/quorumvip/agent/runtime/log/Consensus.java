@@ -13,39 +13,41 @@ import java.util.concurrent.CompletableFuture;
 
 /** A replicated log of {@link Command}s and the {@link ClusterState} that results from them. */
 public interface Consensus extends AutoCloseable {
-    /** How many commands to propose together. An entry has room for twice as many, with the longest names. */
+    /** How many commands to propose together. An entry has room for twice as many, even with the longest names. */
     int COMMANDS_TOGETHER = 400;
 
     /**
-     * Commits a batch as one log entry and completes with one outcome for each command, in order, once it is applied by
-     * the leader. Any member can call it, voter or not.
+     * Commits a batch as one log entry. Completes with one outcome per command, in order, once the leader has applied the entry.
+     * Any member can call this, including non-voters.
      *
-     * <p>Completes exceptionally with {@link NoQuorumException} when no leader committed it within the time-out; it may
-     * commit all the same, then or later. With {@link LeaderRefusedException} when the leader does not know a command
-     * in it, being of an older version; with {@link dev.quorumvip.agent.model.state.UnknownEntryException} when it was
-     * committed and this node does not know the answer. With {@link IllegalArgumentException} if it is empty or larger
-     * than an entry may be.
+     * <p>Completes exceptionally with
+     *
+     * <ul>
+     *   <li>{@link NoQuorumException} if no leader committed the entry within the timeout. The entry may still have committed, or
+     *       commit later;
+     *   <li>{@link LeaderRefusedException} if the leader runs an older version that does not know one of the commands;
+     *   <li>{@link dev.quorumvip.agent.model.state.UnknownEntryException} if the entry was committed, but this node cannot decode
+     *       the answer;
+     *   <li>{@link IllegalArgumentException} if the batch is empty or too large for an entry.
+     * </ul>
      */
     CompletableFuture<List<Outcome>> propose(List<Command> commands);
 
     /**
-     * Asks the leader. Its answer may be stale.
+     * Queries the leader. The answer may be stale.
      *
-     * <p>Completes exceptionally with {@link NoQuorumException} when no leader answered within the time-out, and with
-     * {@link LeaderRefusedException} when its handler failed.
+     * <p>Completes exceptionally with {@link NoQuorumException} when no leader answered within the timeout, and with
+     * {@link LeaderRefusedException} when the leader's handler failed.
      */
     CompletableFuture<byte[]> query(byte[] question);
 
-    /**
-     * The newest state that this node has applied; unfounded where this node runs no Raft peer that has applied
-     * anything.
-     */
+    /** The newest state that this node has applied; unfounded if this node has no Raft peer that has applied an entry. */
     Applied applied();
 
-    /** Who leads, as this node sees it. */
+    /** The current leadership, as this node sees it. */
     Leadership leadership();
 
-    /** The peers of the Raft group as this node has applied them; empty where it runs none. */
+    /** The peers of the Raft group as this node has applied them; empty if this node runs no peer. */
     SortedMap<NodeId, RaftMember> raftMembers();
 
     /**
@@ -54,48 +56,40 @@ public interface Consensus extends AutoCloseable {
      */
     CompletableFuture<Void> changeRaftMembers(SortedMap<NodeId, RaftMember> members);
 
-    /**
-     * Hands leadership to another voter, or completes exceptionally with {@link RaftChangeException}. This moves no
-     * VIP.
-     */
+    /** Transfers leadership to another voter, or completes exceptionally with {@link RaftChangeException}. This moves no VIP. */
     CompletableFuture<Void> transferLeadership(NodeId to);
 
-    /** Gives up leadership. Call it when entries no longer commit. */
+    /** Steps down as leader. Call when entries no longer commit. */
     void stepDown();
 
     /**
-     * Has this node lead in the place of a silent leader. It asks the other peers for their votes as soon as Raft allows it,
-     * instead of after a random time. They refuse if they have heard the leader.
+     * Starts an election if the leader is silent. The peer requests votes as soon as Raft allows, instead of after a random
+     * timeout. The other peers refuse if they have heard from the leader.
      *
-     * @param turn how long this peer waits after that. Each peer waits for another time, so that they ask one by one
-     * @return when to call this again
+     * @param turn this peer's additional delay. Each peer has a different one, so that they campaign one at a time
+     * @return the delay until the next call
      */
     default Duration succeed(Duration turn) {
         return Duration.ofSeconds(1);
     }
 
     /**
-     * Has a leader send the heartbeats that are due. After the first call, a peer leads only while the calls go on.
+     * On the leader, sends the heartbeats that are due. After the first call, a peer stays leader only while the calls continue.
      *
-     * @return when to call this again at the latest
+     * @return the maximum delay until the next call
      */
     default Duration paceHeartbeats() {
         return Duration.ofSeconds(1);
     }
 
-    /**
-     * Tells the client side where the voters are now, for proposals from a node that runs no peer, or an outdated one.
-     */
+    /** Sets the voters' current addresses, for proposals from a node whose peer is missing or outdated. */
     void useVoters(SortedMap<NodeId, RaftMember> voters);
 
-    /**
-     * A voter has just answered a renewal, and said who leads and how far it has applied the log. Raft may count that as a
-     * heartbeat.
-     */
+    /** Reports a voter's answer to a renewal, with its leader and applied index. Raft may count the answer as a heartbeat. */
     default void heard(NodeId voter, NodeId leader, long appliedIndex) {}
 
     /**
-     * Whether this node's peer was removed from the group, as its own log says. That is known before
+     * Whether this node's peer was removed from the group, according to its own log. This becomes true before
      * {@link Listener#removedFromGroup}.
      */
     default boolean hasLeftGroup() {
@@ -103,22 +97,21 @@ public interface Consensus extends AutoCloseable {
     }
 
     /**
-     * Makes new connections to a member that can be reached again after a pause. The old ones may wait as long again
-     * before they send.
+     * Reconnects to a member that is reachable again after an outage. The old connections may stay in backoff for as long again.
      */
     void reachableAgain(NodeId member);
 
     /**
-     * Waits while this node's peer is being started or replaced, because proposals and queries fail at once until then.
-     * Never call it on the agent's loop.
+     * Waits while this node's peer is being started or replaced, because proposals and queries fail immediately until then. Must
+     * not be called on the agent's loop.
      */
     default void awaitStart(Duration limit) throws InterruptedException {}
 
-    /** Stops within a limited time. It may be called more than once. */
+    /** Stops within a bounded time. Idempotent. */
     @Override
     void close();
 
-    /** Stops when the process ends. It waits only for what must be on disk for the next start. */
+    /** Stops before the process exits. Waits only for the writes that the next start needs. */
     default void closeForExit() {
         close();
     }
@@ -126,16 +119,16 @@ public interface Consensus extends AutoCloseable {
     /**
      * How far the log is applied.
      *
-     * @param index of the last entry applied, −1 before the first
-     * @param state after the entry at {@code index}
+     * @param index the index of the last applied entry, −1 before the first
+     * @param state the state after the entry at {@code index}
      */
     record Applied(long index, ClusterState state) {}
 
     /**
-     * Who leads, as one node sees it.
+     * The leadership as one node sees it.
      *
-     * @param leading this node is leader and has applied the first entry of its term
-     * @param leader who leads, null while unknown
+     * @param leading whether this node is the leader and has applied the first entry of its term
+     * @param leader the leader, or null while unknown
      */
     record Leadership(
             boolean leading,
@@ -149,7 +142,7 @@ public interface Consensus extends AutoCloseable {
      */
     record RaftMember(ClusterAddress address, long incarnation) {}
 
-    /** Events for the agent. They are called on the library's threads and must not block. */
+    /** Callbacks into the agent. They are called on the library's threads and must not block. */
     interface Listener {
         /**
          * One entry was applied.
@@ -158,7 +151,7 @@ public interface Consensus extends AutoCloseable {
          */
         void applied(ClusterState before, Applied now);
 
-        /** The whole state was loaded from a snapshot. There are no single events for the entries in it. */
+        /** The whole state was loaded from a snapshot. There are no individual events for the entries in it. */
         void restored(Applied now);
 
         void leadershipChanged(Leadership leadership);
@@ -170,16 +163,16 @@ public interface Consensus extends AutoCloseable {
         void failed(ConsensusFailure failure);
 
         /**
-         * This node's peer was removed from the group and cannot return. Proposals and queries still reach the voters,
-         * and the applied state stays as it is. A new peer needs a new incarnation.
+         * This node's peer was removed from the group and cannot return. Proposals and queries still reach the voters, and the
+         * applied state no longer changes. A new peer needs a new incarnation.
          */
         void removedFromGroup();
 
         /**
-         * Asks the leader whether a proposal may become a log entry. Returns the reason against it, or empty. It must
-         * answer immediately.
+         * Called on the leader to validate a proposal before it becomes a log entry. Returns the reason for rejecting it, or
+         * empty. Must not block.
          *
-         * @param state what the leader has applied
+         * @param state the leader's applied state
          */
         default Optional<String> objection(ClusterState state, List<Command> proposal) {
             return Optional.empty();

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.serving.address;
 
 /**
- * An interface with its newest state. Keep this object for longer use instead of a {@link Link}, whose MAC address
- * and name may be outdated.
+ * An interface with its latest state. Keep a reference to this object instead of a {@link Link}, whose MAC address and name may
+ * become stale.
  */
 public final class LiveLink {
     private volatile Link now;
@@ -11,12 +11,12 @@ public final class LiveLink {
         this.now = now;
     }
 
-    /** Its present state. An interface that was removed is down. */
+    /** The current state. A removed interface is down. */
     public Link now() {
         return now;
     }
 
-    /** The kernel has reported a change. */
+    /** Records a change that the kernel has reported. */
     public void is(Link changed) {
         now = changed;
     }

@@ -40,39 +40,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the connections to an address when it moves (docs/adr/0041). It runs on a loop of its own and follows what the
- * holder has done, so no bind or release waits for it.
+ * Resets the connections to an address when it moves (docs/adr/0041). It runs on its own loop and reacts after the holder has
+ * acted, so no bind or release waits for it.
  *
  * <ul>
  *   <li>While this node holds addresses, it shares the list of their clients with the voters.
  *   <li>After it has advertised an address, it asks the voters for the former clients: see {@link Takeovers}.
- *   <li>After it has released one that has connections, it asks the voters where it is: see {@link Leftovers}.
+ *   <li>After it has released an address that has connections, it asks the voters where the address is now: see
+ *       {@link Leftovers}.
  * </ul>
  */
 public final class ConnectionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionKeeper.class);
 
-    /** For all VIPs of a node together. So many take about 3 MiB of the heap, and up to 800 datagrams. */
+    /** The limit across all VIPs of a node. This many connections take about 3 MiB of heap, and up to 800 datagrams. */
     static final int MOST_CONNECTIONS = 20_000;
 
     static final int MOST_NEIGHBORS = 1_024;
 
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /** A node without addresses only has to forget old lists. */
+    /** A node without addresses only needs to expire old lists. */
     private static final Duration IDLE_TICK = Duration.ofSeconds(5);
 
     /** Longer than the clients of a released address stay listed. */
     private static final Duration IDLE_AFTER = Duration.ofSeconds(30);
 
-    /** The later questions are for a last list that was still on its way, and for lost datagrams. */
+    /** The retries cover a final list that was still in flight, and lost datagrams. */
     private static final List<Duration> ASK_CLIENTS =
             Stream.of(0, 300, 1_500).map(Duration::ofMillis).toList();
 
     private static final Duration FIRST_POLL = Duration.ofMillis(10);
     private static final Duration LONGEST_POLL = Duration.ofMillis(400);
 
-    /** How long a stopping agent waits to learn where its VIPs have gone. */
+    /** How long a stopping agent waits to learn where its VIPs have moved. */
     private static final Duration STOP_WAIT = Duration.ofSeconds(1);
 
     private static final Duration WARN_EVERY = Duration.ofMinutes(10);
@@ -89,7 +90,7 @@ public final class ConnectionKeeper {
 
         void send(ClusterAddress to, ClientMessage message);
 
-        /** Sends each neighbor a request from the address, if this node may still hold it. */
+        /** Sends each neighbor a request from the address, provided that this node may still hold it. */
         void solicit(ServedAddress address, List<Neighbor> neighbors);
     }
 
@@ -130,14 +131,16 @@ public final class ConnectionKeeper {
         this.busyNanos = loop.now();
     }
 
-    /** @param before the addresses that the agent's former run held when it ended */
+    /**
+     * @param before the addresses that the agent's previous run held when it ended
+     */
     public void start(Collection<ServedAddress> before) {
         own.holds(List.of(), loop.now());
         recordLeftovers(before);
         tick();
     }
 
-    /** The addresses of all VIPs. */
+    /** Sets the addresses of all VIPs. */
     public void defined(Map<InetAddress, AddressPolicy> all) {
         List<ServedAddress> unseen = all.keySet().stream()
                 .filter(ip -> !policies.containsKey(ip) && !held.containsKey(ip) && !leftovers.has(ip))
@@ -152,12 +155,12 @@ public final class ConnectionKeeper {
         policies = now;
         definitionsKnown = true;
         own.holds(held.values(), loop.now());
-        // A former run may have released them while no other node could take them.
+        // A previous run may have released them while no other node could take them.
         recordLeftovers(
                 unseen.stream().filter(each -> !policyOf(each.ip()).service()).toList());
     }
 
-    /** This node now holds exactly these addresses. */
+    /** Sets the addresses that this node holds. */
     public void holds(List<ServedAddress> addresses) {
         Map<InetAddress, ServedAddress> before = held;
         Map<InetAddress, ServedAddress> now = new LinkedHashMap<>();
@@ -187,8 +190,8 @@ public final class ConnectionKeeper {
     }
 
     /**
-     * The kernel keeps its neighbor entry for an address that has become its own. After the release, a machine that
-     * forwards packets would pass that outdated MAC address on to clients, in ICMPv6 redirects (RFC 4861 §8.2).
+     * Deletes the neighbor entries of newly bound addresses, which the kernel would otherwise keep. After the release, a machine
+     * that forwards packets would pass the stale MAC address on to clients, in ICMPv6 redirects (RFC 4861 §8.2).
      */
     private void forgetFormerHolders(Stream<InetAddress> bound) {
         Set<InetAddress> ips = bound.filter(Inet6Address.class::isInstance).collect(Collectors.toSet());

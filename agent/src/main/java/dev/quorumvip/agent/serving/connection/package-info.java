@@ -1,4 +1,4 @@
-/** Ends the TCP connections to a VIP when it moves, and notifies neighbors that ignore announcements. */
+/** Resets the TCP connections to a VIP when it moves, and notifies neighbors that ignore announcements. */
 @NullMarked
 package dev.quorumvip.agent.serving.connection;
 

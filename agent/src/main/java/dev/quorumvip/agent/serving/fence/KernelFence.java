@@ -7,28 +7,28 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Gates in the kernel, one for each guarded address. Packets to and from the address pass only while its gate is open.
- * A gate is open while the address is granted and the lease runs. There is one lease for all gates, and the kernel ends
- * it at its deadline, even if the agent is dead or suspended.
+ * Gates in the kernel, one for each guarded address. Packets to and from the address pass only while its gate is open. A gate is
+ * open while the address is granted and the lease is valid. There is one lease for all gates, and the kernel expires it at its
+ * deadline, even if the agent is dead or suspended.
  *
  * <ul>
  *   <li>begin: starts a lease until a deadline, and revokes all earlier grants.
- *   <li>extend: extends the current lease to a later deadline. One that has expired cannot be extended.
+ *   <li>extend: extends the current lease to a later deadline. An expired lease cannot be extended.
  *   <li>guard: creates a closed gate, before the address is bound.
- *   <li>grant: opens the gate for as long as the lease runs, also before the address is bound.
- *   <li>shut: closes the gate at once.
- *   <li>remove: deletes the gate, because the address was removed or is to be kept without a lease.
+ *   <li>grant: opens the gate for as long as the lease is valid, even before the address is bound.
+ *   <li>shut: closes the gate immediately.
+ *   <li>remove: deletes the gate, because the address was removed or must be kept without a lease.
  * </ul>
  *
- * <p>An address that is covered is not served without an open gate even while it is on no interface: packets for it may
- * be forwarded, but not translated or intercepted. That lasts after the agent has ended.
+ * <p>A covered address is not served without an open gate, even while it is on no interface: packets for it may be forwarded, but
+ * not translated or intercepted. This remains in effect after the agent exits.
  *
- * <p>A grant has no deadline of its own. It is valid only under the lease that runs when the kernel gets it, not under
+ * <p>A grant has no deadline of its own. It is valid only under the lease that is current when the kernel receives it, not under
  * later ones: a new lease starts without any grants.
  *
  * <p>A deadline is a reading of the agent's clock, and must not be before the previous one. Even if the process is suspended
  * during a call, the lease never runs past its deadline. All methods throw {@link IOException} when the kernel refuses or does
- * not answer. Only {@link #close} waits for a lock that another program can hold. Not safe for use by several threads.
+ * not answer. Only {@link #close} waits for a lock that another program can hold. Not thread-safe.
  */
 public interface KernelFence extends AutoCloseable {
     /**
@@ -42,57 +42,57 @@ public interface KernelFence extends AutoCloseable {
     /**
      * Extends the current lease to a later deadline. Never begins a new one.
      *
-     * @return false if the lease has expired, was removed by another program, or cannot be extended in time. Call
-     *     {@link #begin} then, and grant again
+     * @return false if the lease has expired, was removed by another program, or cannot be extended in time. In that case, call
+     *     {@link #begin} and grant again
      */
     boolean extend(long deadlineNanos) throws IOException;
 
-    /** How often to ask {@link #isArmed} while it is not. Restoring takes milliseconds, unless it has to wait. */
+    /** How often to poll {@link #isArmed} while it is false. Restoring the fence takes milliseconds, unless it is blocked. */
     Duration REARM_POLL = Duration.ofMillis(10);
 
-    /** Whether gates can be opened now. Not so while the fence is being restored after another program has damaged it. */
+    /** Whether gates can be opened now. False while the fence is being restored after another program has damaged it. */
     default boolean isArmed() {
         return true;
     }
 
     /**
-     * Creates a closed gate for each address. Addresses that are already granted stay so.
+     * Creates a closed gate for each address. Addresses that are already granted stay granted.
      *
-     * @return false if gates may be missing, because the fence is damaged. Do not bind the addresses then
+     * @return false if gates may be missing, because the fence is damaged. The addresses must not be bound in that case
      */
     boolean guard(Collection<InetAddress> ips) throws IOException;
 
     /**
-     * Opens the gates of guarded addresses together, for as long as the lease runs.
+     * Opens the gates of guarded addresses together, for as long as the lease is valid.
      *
-     * @return false if no lease runs, or another program has removed the gates. Call {@link #begin} then
+     * @return false if there is no valid lease, or another program has removed the gates. In that case, call {@link #begin}
      */
     boolean grant(Collection<InetAddress> ips) throws IOException;
 
-    /** Closes the gates now. Closed ones are no error. */
+    /** Closes the gates now. Gates that are already closed are ignored. */
     void shut(Collection<InetAddress> ips) throws IOException;
 
     /**
-     * Removes the gates. Without a gate a bound address is served. So call it only when the addresses are off the interface, or
-     * are to be served without a lease.
+     * Removes the gates. A bound address without a gate is served, so call this only after the addresses have been removed from
+     * the interface, or if they must be served without a lease.
      */
     void remove(Collection<InetAddress> ips) throws IOException;
 
     /**
      * The addresses of all VIPs, wherever they are held.
      *
-     * @param vips those that only their holder may serve
-     * @param services those of Kubernetes Services, which every node may translate
+     * @param vips the addresses that only their holder may serve
+     * @param services the addresses of Kubernetes Services, which every node may translate
      */
     record Coverage(Set<InetAddress> vips, Set<InetAddress> services) {}
 
-    /** Covers these addresses, in place of the former ones. Returns at once, and it holds a moment later. */
+    /** Replaces the set of covered addresses. Returns immediately, and takes effect shortly afterwards. */
     default void cover(Coverage vips) {}
 
-    /** The node has caught up with its cluster. Until then, what an earlier run has covered stays covered. */
+    /** Signals that the node has caught up with its cluster. Until then, addresses that a previous run covered stay covered. */
     default void coverageIsCurrent() {}
 
-    /** The agent ends. Removes what no address needs any more. */
+    /** Called when the agent exits. Removes the parts of the fence that no address still needs. */
     @Override
     default void close() {}
 }

@@ -34,28 +34,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses on this node's interfaces in line with its lease.
+ * Reconciles the addresses on this node's interfaces with its lease.
  *
  * <ul>
- *   <li>When the lease becomes valid and assignments are known, it opens the VIPs' gates in the kernel, binds the VIPs
- *       and announces them.
- *   <li>After each confirmed renewal round, it keeps the gates open until the new deadline and extends the lifetimes
- *       that are due.
- *   <li>After the deadline, a revocation or the loss of the interface, it closes the gates and removes the addresses.
- *       After the deadline, {@link QuorumLossRetention} may let some stay.
- *   <li>After a change of a held VIP, it removes and adds single addresses, and does not touch the others.
- *   <li>If another program removes the address of a VIP that is held, it binds it again.
+ *   <li>When the lease becomes valid and assignments are known, it opens the VIPs' gates in the kernel, binds the VIPs and
+ *       announces them.
+ *   <li>After each confirmed renewal round, it keeps the gates open until the new deadline and extends the lifetimes that are
+ *       due.
+ *   <li>After the deadline, a revocation or the loss of the interface, it closes the gates and removes the addresses. After the
+ *       deadline, {@link QuorumLossRetention} may let some stay.
+ *   <li>After a change of a held VIP, it removes and adds individual addresses, and leaves the others alone.
+ *   <li>If another program removes the address of a held VIP, it rebinds the address.
  * </ul>
  *
- * <p>A round that changes nothing takes the same time however many VIPs are held, except for the lifetimes that are
+ * <p>A round that changes nothing takes the same time regardless of how many VIPs are held, except for the lifetimes that are
  * due.
  */
 public final class AddressKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(AddressKeeper.class);
 
     /**
-     * How long to wait for more events before the addresses are listed. Listing some hundred takes about a millisecond,
-     * and many removals arrive together.
+     * How long to wait for more events before the addresses are listed. Listing a few hundred takes about a millisecond, and many
+     * removals arrive together.
      */
     static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
@@ -117,30 +117,30 @@ public final class AddressKeeper {
         return Optional.ofNullable(holdings.of(grant)).map(Binding::what);
     }
 
-    /** Whether this is the address of a VIP that is held, on the right interface. */
+    /** Whether this is the address of a held VIP, on the right interface. */
     public boolean holds(AddressOnLink address) {
         return holdings.at(address) != null;
     }
 
-    /** Whether the node's default interface is there, up and connected. */
+    /** Whether the node's default interface exists, is up and has a carrier. */
     public boolean interfaceUsable() {
         return interfaces.defaultUsable();
     }
 
     /**
-     * The interfaces on which these VIPs could be bound now, one for each address in order. VIPs that could be bound
-     * nowhere are missing.
+     * The interfaces on which these VIPs could be bound now, one for each address in order. VIPs without a usable interface are
+     * omitted.
      */
     public Map<GrantNumber, List<LiveLink>> interfacesFor(Collection<AssignedVip> vips) {
         return places.of(vips);
     }
 
-    /** The interfaces on which a VIP could be bound now, one for each address; none if it could be bound nowhere. */
+    /** The interfaces on which a VIP could be bound now, one for each address; empty if there is no usable interface. */
     public List<Link> interfacesFor(VipDefinition vip) {
         return interfaces.chosenFor(vip.interfaceChoice(), vip.addresses());
     }
 
-    /** The interfaces of this node on which VIPs are, or could be now if they are defined like these. */
+    /** The interfaces that currently have VIPs, and those on which VIPs with these definitions could be bound. */
     public List<Link> interfacesOf(Collection<VipDefinition> vips) {
         List<Link> all = interfaces.all(vips);
         holdings.list().forEach(held -> all.addAll(held.links()));
@@ -152,10 +152,7 @@ public final class AddressKeeper {
         return strays;
     }
 
-    /**
-     * Names of VIPs that could be bound nowhere on this node now. One that is held, and defined as before, has its
-     * interface.
-     */
+    /** The names of VIPs without a usable interface on this node. Excludes held VIPs whose interface choice is unchanged. */
     public Set<String> withoutInterface(Map<String, VipDefinition> vips) {
         Set<String> names = interfaces.nowhere(vips);
         for (HeldVip held : holdings.list()) {
@@ -170,11 +167,11 @@ public final class AddressKeeper {
     /**
      * Binds what may be bound, and removes everything else.
      *
-     * @param wanted assignments to the lease's session that are neither revoked nor released. Pass the same list object
-     *     while they do not change, which saves time, and never modify it
+     * @param wanted assignments to the lease's session that are neither revoked nor released. Pass the same list object while
+     *     they do not change, which saves time, and never modify it
      * @param lease null while no session is open
-     * @return true if something wanted could not be bound yet because the newest confirmed round is too old, or the
-     *     fence is not armed: renew at once
+     * @return true if a wanted VIP could not be bound yet because the newest confirmed round is too old, or the fence is not
+     *     armed. The caller should then renew immediately
      */
     public boolean keep(List<AssignedVip> wanted, @Nullable SessionLease lease) {
         boolean tooOld = keepAddresses(wanted, lease);
@@ -182,7 +179,7 @@ public final class AddressKeeper {
         return tooOld;
     }
 
-    /** Updates routes and the order of addresses. Call it after the announcements, because it may take some time. */
+    /** Updates routes and the order of addresses. Call after the announcements, because it may take some time. */
     private void keepSurroundings(@Nullable SessionLease lease) {
         if (lease != null && lease.validAt(clock.nanos())) {
             ownFirst.keep(lease);
@@ -220,7 +217,7 @@ public final class AddressKeeper {
                 Binding binding = holdings.of(vip.grant());
                 tooOld |= binding != null && !places.widen(binding, vip, lease);
             }
-            // All VIPs that are held here are wanted, so the two are the same if their numbers are.
+            // All VIPs that are held here are wanted, so the two sets are equal if their sizes are.
             inLine = holdings.size() == wanted.size() && changed(wanted).isEmpty() ? wanted : List.of();
         }
         if (metricsDue) {
@@ -233,10 +230,10 @@ public final class AddressKeeper {
         return tooOld;
     }
 
-    /** Keeps open gates open until the lease's deadline. It may be called while another method waits for the kernel. */
+    /** Keeps open gates open until the lease's deadline. May be called while another method is blocked in a kernel call. */
     public void extendGates(SessionLease lease) {
         try {
-            // If they have closed, the next call of keep() finds that out again, and binds the VIPs anew.
+            // If the gates have closed, the next call of keep() detects that and rebinds the VIPs.
             var unused = gates.extend(lease);
         } catch (IOException e) {
             listener.fenceFailed(e);
@@ -244,15 +241,15 @@ public final class AddressKeeper {
     }
 
     /**
-     * Makes sure that the method which waits for the kernel will not serve this grant. That needs a kernel fence.
+     * Ensures that a method that is blocked in a kernel call will not serve this grant. Requires a kernel fence.
      *
-     * @return false if the grant may be served already, and so must not be released
+     * @return false if the grant may already be served, and so must not be released
      */
     public boolean abandon(GrantNumber grant) {
         return binder.abandon(grant);
     }
 
-    /** Call it when the work that waited for the kernel has ended. */
+    /** Call when the task that was blocked in a kernel call has finished. */
     public void forgetAbandoned() {
         binder.unfinished().forgetAbandoned();
     }
@@ -268,7 +265,7 @@ public final class AddressKeeper {
         routes.keep(holdings.list());
     }
 
-    /** An interface or an address has changed. */
+    /** Handles a change of an interface or address. */
     public void observe(NetworkEvent event, @Nullable SessionLease lease) {
         switch (event) {
             case NetworkEvent.AddressRemoved(int index, var ip, int prefixLength) ->
@@ -283,19 +280,17 @@ public final class AddressKeeper {
         keepSurroundings(lease);
     }
 
-    /** Warnings, in sentences, about VIPs whose replies leave by another way than they should. */
+    /** The VIPs whose replies take the wrong return path. */
     public List<WrongReturnPath> answersAstray() {
         return routes.astray();
     }
 
-    /**
-     * The VIPs that are held without a lease, because their definition says so and no majority of the voters answers.
-     */
+    /** The VIPs that are held without a lease, because their definition allows it and no majority of the voters answers. */
     public List<HeldVip> kept() {
         return QuorumLossRetention.held(holdings.kept());
     }
 
-    /** Whether something is held without a lease, and may be announced. */
+    /** Whether any VIP is held without a lease, and may be announced. */
     public boolean keeps() {
         return keeping.active();
     }
@@ -305,7 +300,7 @@ public final class AddressKeeper {
         holdings.notKept().stream().map(Binding::what).forEach(advertiser::advertiseAgain);
     }
 
-    /** Definitions have changed, and with them perhaps when announcements are due. */
+    /** Handles changed definitions, which may affect the announcement schedules. */
     public void rulesChanged() {
         advertiser.reschedule();
         metricsDue = true;
@@ -316,7 +311,7 @@ public final class AddressKeeper {
         return holdings.size() == wanted.size() && wanted.equals(inLine);
     }
 
-    /** The assignments that are held, but in a former shape. */
+    /** The assignments that have changed since they were bound. */
     private List<AssignedVip> changed(List<AssignedVip> wanted) {
         return wanted.stream()
                 .filter(vip -> held(vip.grant()).filter(held -> !held.isAs(vip)).isPresent())
@@ -328,8 +323,8 @@ public final class AddressKeeper {
     }
 
     /**
-     * Extends the lease in the kernel. If the kernel has closed the gates, the VIPs were not served for some time, so
-     * they are bound and announced again. Those that stay without a quorum remain bound meanwhile.
+     * Extends the lease in the kernel. If the kernel has closed the gates, the VIPs were not served for some time, so they are
+     * bound and announced again. VIPs that are kept without a quorum remain bound.
      */
     private void keepGatesOpen(SessionLease lease) {
         if (holdings.isEmpty()) {
@@ -393,11 +388,11 @@ public final class AddressKeeper {
     }
 
     /**
-     * Binds addresses again that another program has removed. An event may be about an earlier removal, after which the
-     * address was bound again, so what counts is what is on the interfaces now.
+     * Rebinds addresses that another program has removed. An event may refer to an earlier removal that was already repaired, so
+     * this checks the current state of the interfaces.
      *
-     * @param believed what to take for removed if the kernel cannot be asked
-     * @return false if some could not be bound because the newest confirmed round is too old
+     * @param believed the addresses to treat as removed if the kernel cannot be queried
+     * @return false if some addresses could not be bound because the newest confirmed round is too old
      */
     private boolean putBackMissing(Set<AddressOnLink> believed, @Nullable SessionLease lease) {
         lookSoon = false;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** Advertises VIPs by ARP and neighbour discovery, after it has probed that no other machine has their addresses. */
+/** Advertises VIPs by ARP and neighbour discovery, after a probe has shown that no other machine has their addresses. */
 public final class Layer2Advertiser implements Advertiser {
     private final Announcer announcer;
     private final Supplier<SegmentMonitor> segment;

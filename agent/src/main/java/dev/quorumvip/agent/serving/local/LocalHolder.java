@@ -58,18 +58,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This member as a holder of VIPs: binds what its session is assigned while the lease is valid, advertises it, and releases
- * what it cannot or may not hold.
+ * The holder role of this member. Binds and advertises the VIPs assigned to its session while the lease is valid, and releases
+ * those that it cannot or may not hold.
  */
 public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Advertiser.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LocalHolder.class);
 
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
 
-    /** Binding many VIPs causes many events. Those within this time are handled together. */
+    /** Events within this delay are batched, because binding many VIPs causes a burst of them. */
     private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
 
-    /** How long a node that stops goes on serving after it has said so. */
+    /** How long a stopping node keeps serving after it has announced its stop. */
     private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
 
     private final HolderParts parts;
@@ -144,7 +144,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         this.leaseLog = new LeaseLog(parts, session);
         this.fenceOutage = new FenceOutage(parts);
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
-        // As a signal: a timer that is always due again would keep renewals waiting.
+        // Uses a signal, because a timer that is always due again would starve renewals.
         this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
         this.retry = new Alarm(parts.loop(), this::bringInLine);
@@ -196,7 +196,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         return usable;
     }
 
-    /** What this node says about itself in a renewal. */
+    /** This node's state, for a renewal. */
     public SessionClient.NodeReport report(long round, FeatureLevel level) {
         if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {
             segment.watchReach(parts.address().ip());
@@ -211,7 +211,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                 holdings.next(round, level, parts.loop().now()));
     }
 
-    /** Whether a call to the kernel has been waiting for so long that other nodes should get new VIPs. */
+    /** Whether a kernel call has been blocked for so long that new VIPs should go to other nodes. */
     private boolean stalled() {
         return parts.loop()
                 .waited()
@@ -238,7 +238,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip));
     }
 
-    /** A VIP's health on this node has changed. */
+    /** Handles a change of a VIP's health on this node. */
     public void healthChanged(VipChange change) {
         LOG.atInfo()
                 .addKeyValue("vip", change.vip())
@@ -250,10 +250,10 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         parts.metrics().healths(abilities.passing());
     }
 
-    /** An interface or an address has changed. */
+    /** Handles a change of an interface or address. */
     public void observe(NetworkEvent event) {
         if (event instanceof NetworkEvent.AddressAdded(BoundAddress address) && keeper.holds(address.place())) {
-            return; // an extended lifetime, on a kernel that does not say whose the address is
+            return; // a lifetime extension, on a kernel that does not report the address's owner
         }
         advertiser.observe(event);
         keeper.observe(event, session.lease());
@@ -281,12 +281,12 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         }
     }
 
-    /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */
+    /** Removes all VIPs from this node and releases them. Completes when the releases are committed. */
     public CompletableFuture<Void> stop() {
         stopping = true;
         session.stop();
         SessionLease lease = session.lease();
-        // This renewal says that the node is stopping: it gets no new VIPs. The node serves clients meanwhile.
+        // This renewal reports that the node is stopping, so it gets no new VIPs. It keeps serving clients for now.
         session.renew();
         CompletableFuture<Void> announced = new CompletableFuture<>();
         parts.loop().after(keeper.held().isEmpty() ? Duration.ZERO : ANNOUNCES_STOP, () -> announced.complete(null));
@@ -348,8 +348,8 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     }
 
     /**
-     * Other work of this class waits for the kernel. The VIPs that are served stay so, even revoked ones. Those that have yet to be
-     * bound are released, if the kernel fence can block their addresses whenever they appear.
+     * Runs while another task of this class is blocked in a kernel call. Served VIPs stay served, even if revoked. VIPs that are
+     * not bound yet are released, provided that the kernel fence can block their addresses whenever they appear.
      */
     private void keepServing() {
         retry.within(Duration.ZERO);
@@ -372,7 +372,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         return rules.of(vip.vip()).filter(VipDefinition::paused).isPresent();
     }
 
-    /** A paused VIP stays, because no node would get it again. */
+    /** Releases the VIPs that are not bound. A paused VIP is kept, because it would not be reassigned. */
     private void giveBackUnbound(List<AssignedVip> wanted) {
         for (AssignedVip vip : wanted) {
             if (keeper.held(vip.grant()).isEmpty() && !isPaused(vip)) {
@@ -423,7 +423,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         abilities.cannotAdvertise(unable);
     }
 
-    /** Acts in a task of its own, because the advertiser may call this while the VIP is being bound. */
+    /** Defers the work to a separate task, because the advertiser may call this while the VIP is being bound. */
     @Override
     public void failed(AssignedVip vip) {
         parts.loop().after(Duration.ZERO, () -> {
@@ -584,7 +584,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
             observeLease();
             announce();
         }
-        // A wait may end late. So the thread wakes up once before the deadline, and then waits for the rest.
+        // A timer may fire late, so wake up once before the deadline and then wait for the remainder.
         Duration next = remaining == 0
                 ? parts.timing().renewInterval()
                 : Duration.ofNanos(Math.max(SHORTEST_WAIT.toNanos(), ClockSlew.within(remaining)));

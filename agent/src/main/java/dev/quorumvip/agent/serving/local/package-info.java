@@ -1,4 +1,7 @@
-/** This member as a holder of VIPs. {@link dev.quorumvip.agent.serving.local.LocalHolder} connects its session to the classes that bind, fence and advertise. */
+/**
+ * The holder role of this member. {@link dev.quorumvip.agent.serving.local.LocalHolder} connects the member's session to the
+ * classes that bind, fence and advertise.
+ */
 @NullMarked
 package dev.quorumvip.agent.serving.local;
 

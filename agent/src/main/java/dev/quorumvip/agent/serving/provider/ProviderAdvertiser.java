@@ -39,7 +39,7 @@ public final class ProviderAdvertiser implements Advertiser {
     /** How long a release waits for {@code detach}. A stopping agent has two seconds for its releases. */
     static final Duration DETACH_WAIT = Duration.ofMillis(1_500);
 
-    /** How often a call that is due looks for a valid lease. */
+    /** How often a due call rechecks for a valid lease. */
     static final Duration WITHOUT_LEASE = Duration.ofMillis(250);
 
     private final Provider provider;
@@ -55,7 +55,7 @@ public final class ProviderAdvertiser implements Advertiser {
 
     /**
      * @param program starts a call, as {@link ProviderRunner#start} does
-     * @param level the cluster's feature level. A rise takes effect with the next check
+     * @param level the cluster's feature level. An increase takes effect with the next check
      */
     public ProviderAdvertiser(
             Provider provider,
@@ -150,7 +150,7 @@ public final class ProviderAdvertiser implements Advertiser {
         }
     }
 
-    /** A failed detach is not repeated: the later it comes, the more likely it undoes the successor's attach. */
+    /** A failed detach is not retried: the later it runs, the more likely it is to undo the successor's attach. */
     private void detach(GrantNumber grant, ProviderCall call) {
         CompletableFuture<Void> awaited = new CompletableFuture<>();
         detaching.put(grant, awaited);
@@ -189,7 +189,7 @@ public final class ProviderAdvertiser implements Advertiser {
         private Attachment attachment = new Attachment(provider);
         private @Nullable CompletableFuture<Ended> running;
 
-        /** An added address that cannot be attached must not move the others, which are served. */
+        /** An added address that cannot be attached must not cause the working addresses to move. */
         private boolean hasWorkingAddress;
 
         Advertisement(HeldVip held, Runnable advertised) {
@@ -262,7 +262,7 @@ public final class ProviderAdvertiser implements Advertiser {
             return "provider/" + held.vip().vip();
         }
 
-        /** Kills the call that runs, and detaches all addresses but those that stay. */
+        /** Kills the running call, and detaches all addresses except {@code staying}. */
         private void end(List<InetAddress> staying) {
             findings.clear(findingKey());
             if (running != null) {

@@ -1,4 +1,4 @@
-/** {@code advertise: provider}: a program of this machine asks a cloud or hosting provider to send a VIP's traffic here. */
+/** {@code advertise: provider}: a local program asks a cloud or hosting provider to route a VIP's traffic to this machine. */
 @NullMarked
 package dev.quorumvip.agent.serving.provider;
 

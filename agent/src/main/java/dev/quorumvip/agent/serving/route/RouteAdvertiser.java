@@ -34,11 +34,11 @@ import org.slf4j.LoggerFactory;
  * Keeps a kernel route for each address of a held VIP, with the metric of its grant.
  *
  * <ul>
- *   <li>After a VIP was bound, it adds the routes. It adds them again every two seconds, because IPv6 routes expire and
- *       other programs may remove routes.
- *   <li>After the kernel has refused a route, it retries. After ten failures in a row it gives the VIP up.
- *   <li>Before a VIP is unbound, it removes the routes. In a planned move, black holes with the worst metric replace them for {@link
- *       #HANDOVER}, so that routers have a route until the successor's arrives.
+ *   <li>After a VIP was bound, it adds the routes. It adds them again every two seconds, because IPv6 routes expire and other
+ *       programs may remove routes.
+ *   <li>After the kernel has rejected a route, it retries. After ten consecutive failures it releases the VIP.
+ *   <li>Before a VIP is unbound, it removes the routes. In a planned move, blackhole routes with the worst metric replace them
+ *       for {@link #HANDOVER}, so that routers have a route until the successor's arrives.
  * </ul>
  */
 public final class RouteAdvertiser implements Advertiser {
@@ -48,10 +48,10 @@ public final class RouteAdvertiser implements Advertiser {
     private static final Duration RETRY = Duration.ofMillis(100);
     private static final int ATTEMPTS = 10;
 
-    /** Ten times what a move takes. No longer, because this machine's containers cannot reach the VIP meanwhile. */
+    /** Ten times the duration of a move. It is not longer, because local containers cannot reach the VIP during this time. */
     private static final Duration HANDOVER = Duration.ofSeconds(1);
 
-    /** What the advertiser needs of its machine. */
+    /** The advertiser's dependencies on the host. */
     public record Parts(
             RouteTable routes,
             AddressTable addresses,
@@ -69,7 +69,7 @@ public final class RouteAdvertiser implements Advertiser {
     private final Listener listener;
     private final Map<GrantNumber, Advertisement> active = new HashMap<>();
 
-    /** The routes of handovers, each with the clock reading at which it ends. */
+    /** The handover routes, each with its expiry time. */
     private final Map<VipRoute, Long> handovers = new HashMap<>();
 
     private long dueNanos;

@@ -4,11 +4,11 @@ import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.api.Finding;
 
-/** Turns a diagnostic into the finding that users and other agents get. */
+/** Converts a diagnostic to the finding that users and other agents receive. */
 public final class Catalogue {
     private Catalogue() {}
 
-    /** A finding about the agent's own node has no subject yet. */
+    /** Describes a diagnostic. A finding about the agent's own node has no subject yet. */
     public static Finding describe(Diagnostic diagnostic) {
         return switch (diagnostic) {
             case Diagnostic.OfCluster cluster -> ClusterSection.describe(cluster);
@@ -20,7 +20,9 @@ public final class Catalogue {
         };
     }
 
-    /** An agent without CPU time looks stopped or cut off. Advice about the network would mislead. */
+    /**
+     * Attributes a finding to CPU starvation. A starved agent looks stopped or cut off, so network advice would be misleading.
+     */
     public static Finding causedByCpu(Finding symptom) {
         return new Finding(
                 symptom.severity(),

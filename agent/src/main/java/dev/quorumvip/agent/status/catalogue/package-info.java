@@ -1,6 +1,6 @@
 /**
- * The code, severity, sentence and advice of each finding. A command in the advice stands in single quotes, and a test runs it as
- * printed.
+ * The code, severity, message and advice of each finding. Commands in the advice are enclosed in single quotes, and a test runs
+ * them as printed.
  */
 @NullMarked
 package dev.quorumvip.agent.status.catalogue;

@@ -35,12 +35,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Definitions of virtual IPs as the commands read and write them. A file has one or more documents. Each has definitions under
- * {@code vips:}, by name; or is an agent's status of one or all; or a {@code VirtualIP} manifest, or a list of them; or one
- * definition alone, which then has the file's name. The path {@code -} is standard input.
+ * Reads and writes files of virtual IP definitions for the CLI. A file contains one or more documents. Each document is one of:
+ * definitions by name under {@code vips:}; an agent's status of one or all VIPs; a {@code VirtualIP} manifest or a list of them;
+ * or a single definition, which is named after the file. The path {@code -} is standard input.
  */
 public final class DefinitionFiles {
-    /** Room for thousands of definitions; SnakeYAML reads no more. */
+    /** The maximum file size: enough for thousands of definitions, and SnakeYAML's own limit. */
     private static final int LARGEST = 3 * 1024 * 1024;
 
     private static final Path STANDARD_INPUT = Path.of("-");
@@ -51,7 +51,7 @@ public final class DefinitionFiles {
     /** A file cannot set the owner. */
     private static final List<String> OWNER = List.of("owner", "ownerGeneration", "ownerKind");
 
-    /** Is replaced as a whole: what a mode needs beside it is no use to another. */
+    /** Fields that a patch replaces as a whole, because the settings of one mode do not apply to another. */
     private static final Set<String> WHOLE = Set.of("preemption");
 
     private DefinitionFiles() {}
@@ -59,7 +59,7 @@ public final class DefinitionFiles {
     /**
      * All definitions in a file, or in the YAML and JSON files of a directory, by name.
      *
-     * @throws IOException with what is wrong, the file's name included
+     * @throws IOException describing the problems, including the file name
      */
     public static SortedMap<String, Object> read(Path path) throws IOException {
         SortedMap<String, Object> all = new TreeMap<>();
@@ -87,9 +87,9 @@ public final class DefinitionFiles {
     }
 
     /**
-     * The one definition in a file, whatever its name there.
+     * Reads the only definition in a file, regardless of its name.
      *
-     * @throws IOException with what is wrong, the file's name included, or if there are several
+     * @throws IOException if the file is invalid or does not contain exactly one definition. The message includes the file name
      */
     public static Object readOne(Path file) throws IOException {
         List<Entry> all = entries(file);
@@ -100,7 +100,7 @@ public final class DefinitionFiles {
         return all.getFirst().definition();
     }
 
-    /** A path as messages name it. */
+    /** The display name of a path in messages. */
     public static String shown(Path file) {
         return file.equals(STANDARD_INPUT) ? "standard input" : file.toString();
     }
@@ -191,10 +191,10 @@ public final class DefinitionFiles {
     }
 
     /**
-     * A definition with all its defaults, in canonical form. An address without a prefix stays without one: the agent
-     * knows its subnet.
+     * Returns a definition in canonical form, with all defaults filled in. An address without a prefix stays without one: the
+     * agent knows its subnet.
      *
-     * @throws IllegalArgumentException with everything that is wrong, a line for each
+     * @throws IllegalArgumentException listing all problems, one per line
      */
     public static VipSpec complete(Object definition) {
         return switch (DefinitionReader.read(Json.tree(definition))) {
@@ -209,9 +209,9 @@ public final class DefinitionFiles {
     }
 
     /**
-     * Names of the fields in which a definition differs from a former one, apart from whose they are.
+     * The names of the fields in which two definitions differ, ignoring the owner.
      *
-     * @param after whole or with defaults left out; all it says, if an agent will refuse it
+     * @param after a definition that may omit defaults. If it is invalid, it is compared as written
      */
     public static List<String> differences(VipSpec before, Object after) {
         Map<String, String> former = Json.fields(withoutOwner(Json.tree(before)));
@@ -234,7 +234,7 @@ public final class DefinitionFiles {
         return texts;
     }
 
-    /** An address without a prefix is the same as a former one with any prefix. */
+    /** Completes a definition if it is valid. An address without a prefix takes the prefix that it had in {@code before}. */
     private static Object completeIfRight(Object definition, VipSpec before) {
         Subnets former = (ip, where) -> Objects.requireNonNullElse(before.addresses(), List.<String>of()).stream()
                 .map(VipAddress::parse)
@@ -246,11 +246,11 @@ public final class DefinitionFiles {
                 : definition;
     }
 
-    /** What {@code patch} says in place of what {@code now} has, and the rest as it is; null removes (RFC 7396). */
+    /** Applies {@code patch} to {@code now} as a JSON merge patch, in which null removes a field (RFC 7396). */
     public static Object patched(VipSpec now, Object patch) {
         ObjectNode merged = (ObjectNode) withoutOwner(Json.tree(now));
         JsonNode changes = Json.tree(patch);
-        // Of these one excludes the other.
+        // These fields are mutually exclusive.
         Map.of("address", "addresses", "interface", "interfaceBySubnet", "interfaceBySubnet", "interface")
                 .forEach((one, other) -> {
                     if (changes.has(one)) {
@@ -276,12 +276,12 @@ public final class DefinitionFiles {
         });
     }
 
-    /** One definition in YAML. */
+    /** Formats one definition as YAML. */
     public static String text(VipSpec spec) {
         return YamlFile.text(fields(spec));
     }
 
-    /** Several by name, as {@link #read} takes them. */
+    /** Formats several definitions by name, in the form that {@link #read} accepts. */
     public static String text(SortedMap<String, VipSpec> specs) {
         Map<String, Object> all = new LinkedHashMap<>();
         specs.forEach((name, spec) -> all.put(name, fields(spec)));
@@ -291,7 +291,7 @@ public final class DefinitionFiles {
     private static Map<String, Object> fields(VipSpec spec) {
         Map<String, Object> fields = new LinkedHashMap<>();
         withoutOwner(Json.tree(spec)).properties().forEach(field -> {
-            // What is empty says nothing.
+            // Omit empty values.
             if (!field.getValue().isNull()
                     && !(field.getValue().isContainerNode() && field.getValue().isEmpty())) {
                 fields.put(field.getKey(), field.getValue());

@@ -1,5 +1,5 @@
 /**
- * Finds out whether this node reaches the segments of VIPs, where its lease does not show it
+ * Tests whether this node can reach a VIP's network segment when its lease does not prove that
  * (docs/adr/0039-changes-in-place-and-segment-reach.md). {@link ReachMonitor} runs a {@link RollCall} on each such interface.
  */
 @NullMarked
