@@ -10,7 +10,9 @@ import dev.quorumvip.client.AgentClient;
 import java.util.List;
 import java.util.Map;
 
-/** Initializes the HTTP client and Jackson on another thread, while picocli reads the arguments. Both take about as long. */
+/**
+ * Initializes the HTTP client and Jackson on another thread, while picocli parses the arguments. Both take about the same time.
+ */
 final class Preload {
     /** The largest response that each frequently used command reads. */
     private static final Map<String, Class<?>> RESPONSES = Map.of(
@@ -23,7 +25,7 @@ final class Preload {
 
     private Preload() {}
 
-    /** Does nothing for other commands. */
+    /** Starts preloading for the frequently used commands, and does nothing for the others. */
     static void start(List<String> args) {
         Class<?> response = args.isEmpty() ? null : RESPONSES.get(args.getFirst());
         if (response == null) {
@@ -31,7 +33,7 @@ final class Preload {
         }
         Thread.ofPlatform().name("preload").daemon().start(() -> {
             AgentClient.preload();
-            // With '-o json', most commands print the response without reading it.
+            // With '-o json', most commands print the response without parsing it.
             if (!args.contains("json")) {
                 Json.preload(response);
             }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An agent that has just started on a slow machine answers its first requests with 503. A command of several steps should not
- * stop halfway for that.
+ * Retries calls to an agent that has just started on a slow machine, and answers its first requests with 503. A multi-step
+ * command should not fail halfway because of that.
  */
 final class SlowAgent {
     static final int MOST_ATTEMPTS = 5;
@@ -17,7 +17,7 @@ final class SlowAgent {
 
     private SlowAgent() {}
 
-    /** Makes a call, and repeats it a few times while the answer is 503. The call must do no harm if it arrives twice. */
+    /** Makes a call, and retries it a few times while the response is 503. The call must be idempotent. */
     static <T> T call(VipClient.Attempt<T> call) throws AgentCallException {
         for (int attempt = 1; ; attempt++) {
             try {

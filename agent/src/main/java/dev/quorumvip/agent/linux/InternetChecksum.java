@@ -9,7 +9,7 @@ public final class InternetChecksum {
     /**
      * Sums an even number of octets.
      *
-     * @param pseudoHeader the sum of what counts besides them
+     * @param pseudoHeader the sum of the pseudo-header's words
      */
     public static short of(ByteBuffer packet, int from, int to, int pseudoHeader) {
         int sum = pseudoHeader;

@@ -49,9 +49,7 @@ final class FailureMemory {
     /** Conflicts by VIP, not by node: an address conflict affects every node (docs/adr/0013-conflicts.md). */
     private final Map<String, Meeting> strangers = new HashMap<>();
 
-    /**
-     * @param count the number of consecutive conflicts, including this one
-     */
+    /** @param count the number of consecutive conflicts, including this one */
     private record Meeting(DefinitionNumber definition, int count, long atNanos) {}
 
     /** How reliably a node has held a VIP before. */
@@ -65,9 +63,7 @@ final class FailureMemory {
 
     private record Pair(String vip, NodeId node) {}
 
-    /**
-     * @param count the number of consecutive failures, including this one
-     */
+    /** @param count the number of consecutive failures, including this one */
     private record Failure(int count, long atNanos, TransitionReason because) {}
 
     /** Records how assignments have ended since the last call. */

@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a node reaches the segments of a VIP, the best case first. A node that gets no answers cannot tell whether it is cut
- * off or the others are, so this compares the reports of all nodes.
+ * Whether a node reaches the segments of a VIP, ordered from best to worst. A node that gets no answers cannot tell whether it is
+ * cut off or the others are, so this compares the reports of all nodes.
  */
 public enum SegmentState {
     /** The node gets answers, or does not watch the segment because its lease depends on the same interface. */
     CONNECTED,
-    /** No node is known to have got answers. */
+    /** No node is known to have received answers. */
     UNKNOWN,
     /** No node gets answers any more. */
     ISOLATED,
     /** The node has no result yet. */
     UNSURE,
-    /** Another node got answers while this one did not. That holds until this node is connected again. */
+    /** Another node received answers while this one did not. This state lasts until this node is connected again. */
     CUT_OFF;
 
     /** A node that has just started reports its segments within this time, if it watches any. */

@@ -58,16 +58,12 @@ public final class AgentLoop implements AutoCloseable {
     private volatile boolean closed;
     private Optional<Duration> waited = Optional.empty();
 
-    /**
-     * @param faults receives any exception from a task. The loop's state may be inconsistent after that
-     */
+    /** @param faults receives any exception from a task. The loop's state may be inconsistent after that */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults) {
         this(name, clock, faults, Thread::new);
     }
 
-    /**
-     * @param threads creates the loop's thread
-     */
+    /** @param threads creates the loop's thread */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults, ThreadFactory threads) {
         this.clock = clock;
         this.faults = faults;

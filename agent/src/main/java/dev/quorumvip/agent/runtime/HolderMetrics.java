@@ -10,7 +10,7 @@ public interface HolderMetrics {
     /** A majority of voters has acknowledged a renewal. */
     void renewalAcknowledged(Duration roundTrip);
 
-    /** {@code margin} is what was left of the lease. A negative one, of a lease that had run out, counts as 0. */
+    /** Records how much of the lease was left. The negative {@code margin} of an expired lease counts as 0. */
     void leaseExtended(Duration margin);
 
     void leaseValid(boolean valid);
@@ -33,7 +33,7 @@ public interface HolderMetrics {
     void healths(Map<String, Optional<Boolean>> passingByName);
 
     /**
-     * This node has noticed that a machine has an address that it should not have.
+     * Counts an address conflict that this node has detected.
      *
      * @param kind {@code before_claim}, {@code while_held} or {@code seen_by_witness}
      */

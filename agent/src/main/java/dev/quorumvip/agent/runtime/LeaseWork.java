@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.runtime;
 
 /**
- * Work that a lease or a vote depends on. The {@link AgentLoop} also runs it in the middle of other work that waits for the
- * kernel. It must then leave alone all state that the waiting work may be changing.
+ * A task that a lease or a vote depends on. The {@link AgentLoop} also runs it while another task is blocked in a kernel call. It
+ * must then not touch any state that the blocked task may be changing.
  */
 @FunctionalInterface
 public interface LeaseWork extends Runnable {}

@@ -6,13 +6,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * A thread that runs an {@link AgentLoop}'s {@link LeaseWork} while the loop's own thread waits in the kernel. Calls about
- * addresses, links and routes take a lock that drivers and other programs can hold for seconds.
+ * A thread that runs an {@link AgentLoop}'s {@link LeaseWork} while the loop's own thread is blocked in the kernel. Address, link
+ * and route calls take a lock that drivers and other programs can hold for seconds.
  *
- * <p>The two threads never work at the same time. Most calls return before this thread has looked, and lose no time.
+ * <p>The two threads never run tasks at the same time. Most calls return before this thread polls, and are not delayed.
  */
 public final class StandIn implements AutoCloseable {
-    /** How often this thread looks for work during a call. A lease can spare that much in each round trip. */
+    /** How often this thread polls for work during a call. A lease can tolerate this delay in each round trip. */
     private static final Duration STEP = Duration.ofMillis(4);
 
     private static final ThreadLocal<StandIn> OF_THIS_THREAD = new ThreadLocal<>();
@@ -23,10 +23,10 @@ public final class StandIn implements AutoCloseable {
     private volatile boolean inCall;
     private volatile boolean closed;
 
-    /** The steps in the current call. Unlike a clock, they stand still while the whole process is paused. */
+    /** The number of steps in the current call. Unlike a clock, it does not advance while the whole process is paused. */
     private long steps;
 
-    /** A call that may wait. Closing it waits until the stand-in has finished its current work. */
+    /** A call that may block. Closing it waits until the stand-in has finished its current work. */
     public interface Call extends AutoCloseable {
         Call UNATTENDED = () -> {};
 
@@ -34,7 +34,7 @@ public final class StandIn implements AutoCloseable {
         void close();
     }
 
-    /** @param faults is given any exception of the work */
+    /** @param faults receives any exception from a task */
     public StandIn(AgentLoop loop, Consumer<Throwable> faults, ThreadFactory threads) {
         this.loop = loop;
         this.faults = faults;
@@ -42,7 +42,7 @@ public final class StandIn implements AutoCloseable {
         thread.setName("stand-in");
     }
 
-    /** Call it on the loop's thread. */
+    /** Starts the stand-in. Must be called on the loop's thread. */
     public void start() {
         OF_THIS_THREAD.set(this);
         thread.start();
@@ -86,7 +86,7 @@ public final class StandIn implements AutoCloseable {
         }
     }
 
-    /** No work runs on this thread after that. */
+    /** Stops the stand-in. No task runs on its thread after this returns. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** How a request waits for the agent's loop or the cluster. The simulation lets virtual time pass instead of blocking. */
 public interface Waiter {
-    /** How long a question to the loop or the leader may take. */
+    /** The timeout for a query to the loop or the leader. */
     Duration PATIENCE = Duration.ofSeconds(2);
 
     /** Blocks the calling thread. */
@@ -30,7 +30,7 @@ public interface Waiter {
     <T> T get(CompletableFuture<T> answer, Duration limit)
             throws InterruptedException, ExecutionException, TimeoutException;
 
-    /** It may end early. */
+    /** Sleeps for {@code span}, but may return early. */
     void pause(Duration span);
 
     /** Returns the answer, or {@code otherwise} if it fails or takes longer than {@link #PATIENCE}. */

@@ -52,9 +52,7 @@ public final class Advertisers implements Advertiser {
     private boolean splitOutdated;
     private boolean modesOutdated;
 
-    /**
-     * @param others the modes besides layer 2 that this machine supports
-     */
+    /** @param others the modes besides layer 2 that this machine supports */
     public Advertisers(Advertiser layer2, Map<Advertise, Factory> others, Listener listener) {
         this.layer2 = layer2;
         this.listener = listener;

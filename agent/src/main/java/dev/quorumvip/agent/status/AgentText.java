@@ -5,13 +5,13 @@ import dev.quorumvip.api.NodeStatus;
 import java.util.List;
 
 /**
- * The only class that reads what agents have worded. Released formats carry findings as text alone: the datagram of feature level 3,
- * and the warnings of agents before 0.3.0. The results are only displayed.
+ * The only class that parses text written by agents. Some released formats carry findings only as text: the datagram of feature
+ * level 3, and the warnings of agents before 0.3.0. The results are for display only.
  */
 final class AgentText {
     private AgentText() {}
 
-    /** The warnings of an agent before 0.3.0, except those about silent members, which are derived anew. */
+    /** The warnings of an agent before 0.3.0, except those about silent members, which are derived again. */
     static List<String> otherWarnings(NodeStatus status) {
         return status.warnings().stream()
                 .filter(warning -> status.members().stream()
@@ -25,7 +25,7 @@ final class AgentText {
         return finding.cause().split(": ", 2)[0];
     }
 
-    /** The title of a finding that nodes made about themselves, with their names. */
+    /** The title of a finding that nodes reported about themselves, including their names. */
     static String locatedTitle(Finding finding) {
         String title = title(finding);
         String nodes = finding.subject();

@@ -6,20 +6,20 @@ import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.Json;
 import java.util.function.Supplier;
 
-/** The leader's answers to the queries of nodes without a current replica. Any thread may use it. */
+/** The leader's answers to the queries of nodes without a current replica. Thread-safe. */
 public final class LeaderAnswers {
     private final Consensus consensus;
     private final Supplier<View> view;
     private final SharedAnswers<byte[]> views = new SharedAnswers<>();
     private final DefinitionsQuery definitions = new DefinitionsQuery();
 
-    /** @param view waits for this node's own view */
+    /** @param view returns this node's own view, and may block */
     public LeaderAnswers(Consensus consensus, Supplier<View> view) {
         this.consensus = consensus;
         this.view = view;
     }
 
-    /** Spares that ask at the same time share the answer. */
+    /** Answers a query. Concurrent queries from spares share one answer. */
     public byte[] answer(byte[] question) {
         if (DefinitionsQuery.is(question)) {
             return definitions.answer(consensus.applied().index(), view);

@@ -18,13 +18,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What a running member knows besides the log. Views are derived from it, on the agent's loop. */
+/** A running member's state outside the log. Views are derived from it on the agent's loop. */
 public interface MemberFacts {
     SessionClient session();
 
     NodeTable peers();
 
-    /** Which members can hold which VIPs. A node heard within {@code heardSpan} is alive. */
+    /** Which members can hold which VIPs. A node heard from within {@code heardSpan} is alive. */
     Eligibility eligibility(ClusterState state, Duration heardSpan, long now);
 
     SegmentMonitor segment();
@@ -32,10 +32,10 @@ public interface MemberFacts {
     /** Empty until the port tests have started. */
     Optional<PortWatch> ports();
 
-    /** The feature level in this node's replica, and the members that keep it from rising. */
+    /** The feature level in this node's replica, and the members that hold it back. */
     FeatureLevelStatus featureLevel();
 
-    /** How many failures the cluster survives; empty unless this node votes or leads, with a quorum and a current log. */
+    /** How many failures the cluster can tolerate; empty unless this node votes or leads, with a quorum and a current log. */
     Optional<FailureTolerance> failureTolerance();
 
     /** The VIP that this node has bound and advertised under this grant. */

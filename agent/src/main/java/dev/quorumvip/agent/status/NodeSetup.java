@@ -10,12 +10,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * What a node's status needs to know of its configuration and its machine.
+ * The configuration and machine state that a node's status needs.
  *
  * @param name the node's name in its configuration
- * @param fenceOff whether the configuration switches the kernel fence off
+ * @param fenceOff whether the configuration disables the kernel fence
  * @param restIsOpen whether every client of the REST port may make changes
- * @param portProblems what is wrong with the cluster port
+ * @param portProblems the current problems with the cluster port
  * @param background runs work that reads files, off the agent's loop
  */
 public record NodeSetup(

@@ -23,8 +23,8 @@ public final class Obstacles {
                     "virtual IP " + vip.name() + " is paused: run 'quorumvip vip resume " + vip.name() + "' first");
         }
         Set<Obstacle> obstacles = vip.obstaclesByNode(List.of(to)).getOrDefault(to.name(), Set.of());
-        // The log refuses drained and excluded members itself. One with a session is alive, also if this node does not
-        // hear it.
+        // The state machine rejects drained and excluded members itself. A member with a session is alive, even if this
+        // node does not hear from it.
         boolean unheard = obstacles.contains(Obstacle.NOT_LIVE) && to.session() == SessionState.OPEN;
         return unheard || to.drained() || obstacles.stream().anyMatch(Obstacle::isIntended)
                 ? Optional.empty()

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects what is wrong on this node. Call it on the agent's loop. */
+/** Collects this node's findings. Must be used on the agent's loop. */
 final class OwnFindings {
     private final HolderParts parts;
     private final NodeSetup setup;
@@ -32,7 +32,7 @@ final class OwnFindings {
     /**
      * The findings that other members show too, worst first.
      *
-     * @param examined those of {@link MachineWatch}
+     * @param examined the findings of {@link MachineWatch}
      */
     List<Finding> shared(List<Diagnostic> examined) {
         List<Diagnostic> found = new ArrayList<>(parts.findings().all());
@@ -66,7 +66,10 @@ final class OwnFindings {
                 .ifPresent(unknown -> to.add(new MachineDiagnostic.HooksOfUnknownVips(unknown)));
     }
 
-    /** A node that answers a question gets datagrams, so no firewall is to blame. Empty until it has had time to answer. */
+    /**
+     * Explains a blocked join. A node that answers a state request receives datagrams, which rules out a firewall. Empty until
+     * the node has had time to answer.
+     */
     private Optional<Diagnostic> explained(Diagnostic.JoinBlocked join) {
         if (lifecycle.askState(
                 join.address(), parts.consensus().applied().state().level().value())) {
@@ -95,7 +98,7 @@ final class OwnFindings {
         }
     }
 
-    /** What the health checks of all virtual IPs run on this node. */
+    /** The commands that the health checks of all virtual IPs run on this node. */
     private List<List<String>> commandsInUse(CheckPolicy policy) {
         return lifecycle.cluster().flatMap(in -> in.holder().knownVips()).stream()
                 .flatMap(known -> known.all().values().stream())
@@ -105,7 +108,7 @@ final class OwnFindings {
                 .toList();
     }
 
-    /** Why this node confirms nothing, which it cannot tell other members. */
+    /** Why this node's status is unconfirmed. It cannot report this to other members. */
     Optional<Diagnostic> standing(boolean quorum, Map<String, PeerState> running) {
         Optional<Outage> outage = lifecycle.outage().filter(known -> !quorum && known.isExplained());
         if (outage.isEmpty() && lifecycle.whyOutside().isPresent()) {

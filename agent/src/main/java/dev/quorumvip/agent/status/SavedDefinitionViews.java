@@ -22,7 +22,7 @@ public final class SavedDefinitionViews {
     private SavedDefinitionViews() {}
 
     /**
-     * From the leader's answer to a node without a replica.
+     * Builds the definitions from the leader's answer to a node without a replica.
      *
      * @param configured the labels in this node's configuration
      */
@@ -59,7 +59,7 @@ public final class SavedDefinitionViews {
                 Optional.ofNullable(vip.holder()).map(HolderStatus::grant).orElse(0L));
     }
 
-    /** The status of the saved VIPs. Those that are the same in {@code older} keep what it says of them. */
+    /** The status of the saved VIPs. VIPs with the same revision in {@code older} keep their status from there. */
     public static List<VipStatus> statuses(SavedDefinitions saved, List<VipStatus> older) {
         Map<String, VipStatus> byName = older.stream().collect(Collectors.toMap(VipStatus::name, vip -> vip));
         return saved.vips().stream()

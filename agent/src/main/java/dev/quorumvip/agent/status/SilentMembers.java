@@ -12,9 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds out whether an agent runs where a member does not answer, so that the advice is no guess. Call it on the agent's loop. */
+/**
+ * Determines whether an agent is running at a silent member's address, so that the advice is accurate. Must be used on the loop.
+ */
 record SilentMembers(LifecycleMachine<?> lifecycle, NodeSetup setup) {
-    /** Asks the silent members of the view. Returns whether first answers are worth waiting for. */
+    /**
+     * Queries the view's silent members. Returns true if one was queried for the first time, so its answer is worth waiting for.
+     */
     boolean ask(View view) {
         FeatureLevelStatus level = view.featureLevel();
         boolean first = false;

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The findings about VIPs. VIPs with the same trouble share one. */
+/** The findings about VIPs. VIPs with the same problem share one finding. */
 public final class VipFindings {
     private record Kind(boolean owned, VipTrouble trouble) {}
 
@@ -43,7 +43,7 @@ public final class VipFindings {
     /**
      * The findings about these VIPs.
      *
-     * @param members none if they are not known
+     * @param members empty if the members are unknown
      * @param explained members that have reported their failing health checks themselves
      */
     public static List<Finding> of(List<VipStatus> vips, List<MemberStatus> members, Set<String> explained) {
@@ -115,7 +115,9 @@ public final class VipFindings {
         }
     }
 
-    /** The placement's reason. Below feature level 3 the log has none, so the plain cases are derived here. */
+    /**
+     * Why the VIP stays, according to placement. Below feature level 3 the log has no reason, so simple cases are derived here.
+     */
     private Optional<Stay> stay(VipStatus vip, boolean unhealthy) {
         StayStatus recorded = vip.stay();
         if (recorded != null) {
@@ -131,7 +133,7 @@ public final class VipFindings {
                 : Optional.empty();
     }
 
-    /** Empty for a word of a newer agent. */
+    /** Looks up a constant by name. Empty for a value that only a newer agent knows. */
     private static <E extends Enum<E>> Optional<E> known(E[] words, String word) {
         return Stream.of(words).filter(each -> each.name().equals(word)).findFirst();
     }
@@ -166,7 +168,7 @@ public final class VipFindings {
         }
     }
 
-    /** The members other than {@code except} by what is in their way. */
+    /** The members other than {@code except}, grouped by their first obstacle. */
     private Map<Obstacle, List<String>> obstacles(VipStatus vip, String except) {
         Map<String, Set<Obstacle>> byNode = vip.obstaclesByNode(members);
         byNode.remove(except);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The hooks' memory, in the data directory. Earlier releases ignore the file. */
+/** Stores the hooks' state in the data directory. Earlier releases ignore the file. */
 final class HookRecord implements HookMemory {
     private static final Logger LOG = LoggerFactory.getLogger(HookRecord.class);
 

@@ -139,9 +139,7 @@ public final class Agent implements AutoCloseable {
     /** Receives events from other threads. Empty before the node has resumed, and after it has stopped. */
     private volatile Optional<Assembly> running = Optional.empty();
 
-    /**
-     * @param exit exits the process after a fatal error
-     */
+    /** @param exit exits the process after a fatal error */
     public Agent(LiveConfig live, IntConsumer exit) {
         this.live = live;
         this.config = live.started();

@@ -13,15 +13,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Arms the fence that the configuration asks for. */
+/** Arms the configured fence. */
 final class FenceSetup {
     private static final Logger LOG = LoggerFactory.getLogger(FenceSetup.class);
 
     private FenceSetup() {}
 
     /**
-     * Sets up the fence that the configuration asks for. Call it only after the addresses of an earlier run were
-     * removed.
+     * Sets up the configured fence. Call only after the addresses of a previous run have been removed.
      *
      * @throws AgentStartException if the kernel fence is required and cannot be armed
      */
@@ -59,7 +58,7 @@ final class FenceSetup {
         }
     }
 
-    /** Another packet filter of the same kind, which no address uses: to warm up its code. Empty if the fence has none. */
+    /** Opens a second, unused kernel fence for warming up the code. Empty if {@code fence} has no kernel fence. */
     static Optional<KernelFence> spare(Fence fence, AgentConfig config, MonotonicClock clock) {
         if (fence.gap().isPresent()) {
             return Optional.empty();
@@ -79,7 +78,7 @@ final class FenceSetup {
         try {
             NftFence.removeLeftover(tableOf(config));
         } catch (NetlinkException e) {
-            // An agent without the permission to remove the table cannot have made one, and cannot bind addresses
+            // An agent without the permission to remove the table cannot have created one, and cannot bind addresses
             // either.
             LOG.atWarn()
                     .addKeyValue("table", tableOf(config))

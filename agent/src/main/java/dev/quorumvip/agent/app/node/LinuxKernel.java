@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the agent's ports to the kernel, and removes what an earlier run has left there. */
+/** Opens the agent's kernel adapters, and removes the kernel state that a previous run left behind. */
 final class LinuxKernel {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxKernel.class);
 
@@ -52,7 +52,7 @@ final class LinuxKernel {
     private Optional<Link> link = Optional.empty();
     private Optional<Fence> fence = Optional.empty();
 
-    /** Changes nothing on the machine. Call it before the loop is added to {@code resources}, so that the fence outlives the loop. */
+    /** Does not modify the machine. Call before the loop is added to {@code resources}, so that the fence outlives the loop. */
     LinuxKernel(AgentConfig config, MonotonicClock clock, PcapFramePorts frames, CloseStack resources)
             throws IOException {
         this.config = config;
@@ -74,7 +74,7 @@ final class LinuxKernel {
     /**
      * Removes the addresses, routes and tables of an earlier run, and arms the fence.
      *
-     * @param recorded what that run had bound when it ended
+     * @param recorded the addresses that were still bound when that run ended
      */
     Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded) throws IOException, AgentStartException {
         link = removeAddresses(recorded);
@@ -138,8 +138,8 @@ final class LinuxKernel {
     }
 
     /**
-     * Removes the routes of a former run. One that cannot be removed does no harm without its address, so the agent
-     * starts all the same.
+     * Removes the routes of a previous run. A leftover route is harmless without its address, so a failure does not prevent
+     * startup.
      */
     private void removeRoutes() {
         try {
@@ -149,12 +149,12 @@ final class LinuxKernel {
         }
     }
 
-    /** Opens something that has nftables tables of its own. */
+    /** Opens a component that has its own nftables tables. */
     private interface Opening<T> {
         T open(String fence) throws NetlinkException;
     }
 
-    /** @param none for a node without VIPs, or if tables of a former run cannot be removed */
+    /** @param none the fallback for a node without VIPs, or if the tables of a previous run cannot be removed */
     private <T> T inKernel(Opening<T> opening, T none) {
         if (config.iface().isNone()) {
             return none;

@@ -35,9 +35,7 @@ public final class Node implements NodeWiring<ClusterMember> {
     private final NodeStatusReport status;
     private final EventLog events = new EventLog(EventLog.CAPACITY);
 
-    /**
-     * @param leaderViews receives the cluster's id and each view that the leader sends while this node has no replica
-     */
+    /** @param leaderViews receives the cluster's id and each view that the leader sends while this node has no replica */
     public Node(
             Assembly assembly,
             NodeSettings settings,
@@ -73,9 +71,7 @@ public final class Node implements NodeWiring<ClusterMember> {
         return events;
     }
 
-    /**
-     * @param dataDirectory used in messages that name one of its files
-     */
+    /** @param dataDirectory used in messages that name one of its files */
     public ControlPlane newControlPlane(Path dataDirectory, Waiter waiter) {
         return new LoopControlPlane(parts, lifecycle, status, setup.health(), events, dataDirectory, waiter);
     }

@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The FRR commands that announce routed VIPs beside what a configuration announces already. FRR keeps one {@code redistribute} line
- * for each source and address family. So each gets a route map that permits the agent's routes, and treats all others as before.
+ * Generates the FRR commands that add routed VIPs to what an existing configuration announces. FRR allows one
+ * {@code redistribute} line per source and address family, so each line gets a route map that permits the agent's routes and
+ * treats all other routes as before.
  */
 final class FrrAdditions {
     private static final String OPTION = "--existing";
@@ -41,7 +42,7 @@ final class FrrAdditions {
         this.problems = problems;
     }
 
-    /** The commands to add to a configuration; of no use if there were problems. */
+    /** Returns the commands to add to a configuration. The result must not be used if problems were reported. */
     static String to(String configuration, TemplateValues values, SetupProblems problems) {
         FrrAdditions additions = new FrrAdditions(problems);
         additions.read(configuration);

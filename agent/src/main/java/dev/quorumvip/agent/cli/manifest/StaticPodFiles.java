@@ -3,11 +3,11 @@ package dev.quorumvip.agent.cli.manifest;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
 
-/** What the init container of a control plane's static Pod writes on its machine at each start. */
+/** The files that the init container of a control plane's static Pod writes to the host at each start. */
 public final class StaticPodFiles {
     static final String DIRECTORY = "/run/quorumvip-control-plane";
 
-    /** Where commands on that machine reach the agent. */
+    /** The agent's address for commands on that machine. */
     public static final String HTTP = "127.0.0.1:9900";
 
     /** The machine's certificate, which allows changes. Only root and the agent can read it. */

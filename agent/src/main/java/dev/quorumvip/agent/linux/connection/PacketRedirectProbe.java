@@ -24,10 +24,10 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * Acts as a client in this machine's subnet: it sends a TCP reset from the machine's own address to a held VIP, but to the router's
- * MAC address. The router sends the packet back, and perhaps a redirect. The kernel ignores both.
+ * Acts as a client in this machine's subnet: it sends a TCP reset from the machine's own address to a held VIP, but to the
+ * router's MAC address. The router sends the packet back, and perhaps a redirect. The kernel ignores both.
  *
- * @param thread may be blocked for a quarter of a second
+ * @param thread runs the probe, which blocks it for a quarter of a second
  */
 public record PacketRedirectProbe(AddressTable addresses, Executor thread) implements RedirectProbe {
     private static final Duration WAIT = Duration.ofMillis(250);
@@ -51,7 +51,7 @@ public record PacketRedirectProbe(AddressTable addresses, Executor thread) imple
         return result;
     }
 
-    /** One for each router and each subnet on its interface in which this machine knows another machine. */
+    /** Creates one probe per router and per subnet on the router's interface in which this machine has another neighbor. */
     private List<Probe> probes(Set<InetAddress> routerIps, List<InetAddress> vips) throws IOException {
         List<NeighborEntry> neighbors = NeighborTable.resolved();
         List<NeighborEntry> routers =
@@ -98,7 +98,7 @@ public record PacketRedirectProbe(AddressTable addresses, Executor thread) imple
         return redirecting;
     }
 
-    /** RFC 792, without IP options, and RFC 4861 §4.5. */
+    /** An ICMP redirect: RFC 792, without IP options, or RFC 4861 §4.5. */
     private record Redirect(InetAddress router, InetAddress destination) {
         static Redirect parse(byte[] packet) throws PacketFormatException {
             PacketReader in = new PacketReader(packet, ByteOrder.BIG_ENDIAN);

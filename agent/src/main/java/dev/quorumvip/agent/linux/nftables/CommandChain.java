@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The rules that carry out {@link GateCommand}s. They change the fence's sets from the packet path, which takes no lock
+ * The rules that execute {@link GateCommand}s. They change the fence's sets from the packet path, which takes no lock
  * (docs/adr/0009). For IPv4:
  *
  * <pre>
@@ -30,12 +30,12 @@ import java.util.UUID;
  *   drop
  * </pre>
  *
- * @param steps the time-outs that a lease can get, in milliseconds: a rule's time-out is a constant
+ * @param steps the available lease timeouts in milliseconds; each needs a rule, because a rule's timeout is constant
  */
 record CommandChain(UUID secret, NavigableSet<Integer> steps) {
     /**
-     * The lifetimes of permits in milliseconds, for the first attempt and the later ones. The first is far above what a command
-     * takes (0.1 ms), and at least one tick of any kernel.
+     * The lifetimes of permits in milliseconds, for the first attempt and the later ones. The first is far above the duration of
+     * a command (0.1 ms), and at least one tick of any kernel.
      */
     static final List<Integer> PERMITS = List.of(12, 25, 100);
 
@@ -46,9 +46,9 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /**
-     * Has steps for leases of this duration. A round is mostly confirmed within a millisecond or two, so the steps are close
-     * together below a whole lease, both for a clock that NTP may slew and for one that it does not. The others are a
-     * sixteenth of the lease apart.
+     * Creates a chain with steps for leases of this duration. A round is usually confirmed within a millisecond or two, so the
+     * steps are dense just below a full lease, both with and without NTP slewing. The other steps are a sixteenth of the lease
+     * apart.
      */
     static CommandChain forLease(Duration lease) {
         long whole = lease.toNanos();
@@ -62,7 +62,7 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
         return new CommandChain(UUID.randomUUID(), steps.tailSet((int) FenceTable.TICK.toMillis(), true));
     }
 
-    /** The longest time-out that ends within {@code nanos}, even if it starts at the end of the permit. */
+    /** The longest timeout that ends within {@code nanos}, even if it starts at the end of the permit. */
     static int timeout(long nanos, int permitMillis) {
         return Math.clamp(Math.floorDiv(nanos, NANOS_PER_MILLI) - permitMillis, 0, Integer.MAX_VALUE);
     }
@@ -113,8 +113,7 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
                 });
             }
         }
-        // An element keeps its first time-out, and a saved ruleset does not load if the element expires later than
-        // that.
+        // An element keeps its first timeout, and a saved ruleset does not load if the element expires later than that.
         rules.add(rule -> {
             onlyFor(rule, Verb.BEGIN);
             timer(rule, Nft.NFT_DYNSET_OP_ADD, FenceTable.LEASE, steps.last());

@@ -5,16 +5,16 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * A packet that the agent sends to its own {@link CommandChain}. Keys of sets are in the address fields, because nft(8) cannot
- * load a saved rule that takes a key from raw payload.
+ * A packet that the agent sends to its own {@link CommandChain}. Set keys are carried in the address fields, because nft(8)
+ * cannot load a saved rule that takes a key from raw payload.
  *
  * @param secret random, and known only to the agent and its rules
  * @param permit the number of the permit that the command adds or needs, as the source address
- * @param millis the time-out, for the verbs that have one
- * @param subject the address that the command is about, as the destination
+ * @param millis the timeout, for the verbs that have one
+ * @param subject the address that the command applies to, as the destination
  */
 record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int millis, Key subject) {
-    /** Behind the longest of the three headers. */
+    /** The offset after the longest of the three headers. */
     static final int SECRET_AT = 40;
 
     static final int VERB_AT = 56;
@@ -43,7 +43,7 @@ record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int 
             this.set = set;
         }
 
-        /** The set that it changes. */
+        /** The set that this verb changes. */
         String set() {
             return set;
         }
@@ -52,7 +52,7 @@ record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int 
             return this == UNGUARD || this == REVOKE;
         }
 
-        /** Only the process that wrote the rules uses it. */
+        /** The verb's wire code. Only the process that wrote the rules uses it. */
         @SuppressWarnings("EnumOrdinal")
         int code() {
             return ordinal() + 1;
@@ -77,7 +77,7 @@ record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int 
         return new Key(address.put(0, (byte) (family == PacketFamily.IPV6 ? 1 : 127)), false);
     }
 
-    /** The subject of a command that is about no address. */
+    /** The subject of a command that applies to no address. */
     static Key nobody(PacketFamily family) {
         return new Key(ByteBuffer.allocate(family.addressLength()), false);
     }
@@ -87,7 +87,7 @@ record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int 
         return family == PacketFamily.ARP ? 24 : family.destinationOffset();
     }
 
-    /** With as much of a header as the kernel checks before the first hook. */
+    /** Encodes the packet, with only the header fields that the kernel validates before the first hook. */
     byte[] toBytes() {
         ByteBuffer packet = ByteBuffer.allocate(LENGTH);
         switch (family) {

@@ -9,29 +9,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the fence's sets by commands, and reads back what the kernel has done. Not safe for use by several threads.
+ * Changes the fence's sets with commands, and reads back the result. Not thread-safe.
  *
- * <p>The process may be paused before it sends a command, and the kernel may delay one. So each command needs a
- * <em>permit</em>: an element with a time-out of p and a key of its own, which an earlier command has added.
+ * <p>The process may be paused before it sends a command, and the kernel may delay one. So each command needs a <em>permit</em>:
+ * an element with a timeout of p and a unique key, which an earlier command has added.
  *
  * <ul>
- *   <li>With a permit that was added at c and seen at a ≥ c, a lease time-out of at most (deadline − a − p) starts at e &lt; c + p,
- *       and so ends before the deadline. Where NTP may slow down the kernel's clock, their sum is shortened by as much
+ *   <li>With a permit that was added at c and seen at a ≥ c, a lease timeout of at most (deadline − a − p) starts at e &lt; c +
+ *       p, and so ends before the deadline. Where NTP may slow down the kernel's clock, their sum is shortened accordingly
  *       ({@link MonotonicClock#timeoutWithin}).
- *   <li>A change of a gate returns only when its commands have visibly taken effect, or their permit has expired. So none
- *       undoes a later one.
- *   <li>A running lease may look like the effect of a command that is still on its way. So it only ever gets an {@code
- *       EXTEND}, which cannot revive it. {@code docs/model/fence.pml} checks all this.
+ *   <li>A change of a gate returns only when its commands have visibly taken effect, or their permit has expired. No change can
+ *       therefore undo a later one.
+ *   <li>A running lease may look like the effect of a command that is still in flight. A running lease therefore only receives an
+ *       {@code EXTEND}, which cannot revive it. {@code docs/model/fence.pml} checks all this.
  * </ul>
  */
 final class GateControl {
-    /** About 15 ms. A kernel that is busy with packets leaves them to ksoftirqd, before Linux 6.5. */
+    /** About 15 ms. Before Linux 6.5, a kernel under packet load defers packets to ksoftirqd. */
     private static final int PAUSES_FOR_A_PERMIT = 50;
 
-    /** The kernel rounds both a time-out and its clock down to a tick. */
+    /** The kernel rounds both a timeout and its clock down to a tick. */
     private static final long ROUNDING_MILLIS = 2 * FenceTable.TICK.toMillis();
 
-    /** Limits the attempts of a process that is paused in each of them. */
+    /** Limits the number of attempts if the process is paused during each one. */
     private static final int MOST_PROBES = 12;
 
     enum Result {
@@ -53,7 +53,7 @@ final class GateControl {
         this.clock = clock;
     }
 
-    /** Whether the family's rules carry out commands. A permit that may have expired during a pause proves little. */
+    /** Whether the family's rules execute commands. A permit that may have expired during a pause is inconclusive. */
     boolean obeys(PacketFamily family) throws NetlinkException {
         int millis = CommandChain.PERMITS.getLast();
         for (int attempt = 0, missed = 0; attempt < MOST_PROBES && missed < CommandChain.PERMITS.size(); attempt++) {
@@ -102,13 +102,15 @@ final class GateControl {
         return Result.IGNORED;
     }
 
-    /** In milliseconds. Null if no lease runs. */
+    /** The remaining lease time in milliseconds, or null if there is no lease. */
     private @Nullable Integer leaseLeft(PacketFamily family) throws NetlinkException {
         Key lease = FenceTable.protocol(family).getFirst();
         return kernel.find(family, FenceTable.LEASE, List.of(lease)).get(lease);
     }
 
-    /** Adds or deletes addresses, where that is not done yet. Returns false if the kernel ignored some. */
+    /**
+     * Adds or deletes addresses, skipping those already in the desired state. Returns false if the kernel ignored some commands.
+     */
     boolean change(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
         for (int from = 0; from < keys.size(); from += PacketPath.MOST_KEYS) {
             List<Key> left =
@@ -123,7 +125,7 @@ final class GateControl {
         return true;
     }
 
-    /** The longest permit costs nothing here, since no time-out depends on it. */
+    /** Uses the longest permit, which costs nothing here because no timeout depends on it. */
     private List<Key> attempt(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
         Key permit = permit(family, CommandChain.PERMITS.getLast());
         if (permit == null) {
@@ -144,7 +146,7 @@ final class GateControl {
                 .toList();
     }
 
-    /** Adds a permit. Null unless it was seen in the kernel. */
+    /** Adds a permit. Returns null unless it was observed in the kernel. */
     private @Nullable Key permit(PacketFamily family, int millis) throws NetlinkException {
         Key permit = GateCommand.permit(family, ++permits);
         long start = clock.nanos();
@@ -152,7 +154,7 @@ final class GateControl {
         boolean seen = exists(family, permit);
         for (int pauses = 0; !seen && pauses < PAUSES_FOR_A_PERMIT; pauses++) {
             if (Duration.ofNanos(clock.nanos() - start).toMillis() >= millis) {
-                break; // it may have come and gone
+                break; // it may already have expired
             }
             seen = stillExists(family, permit);
         }

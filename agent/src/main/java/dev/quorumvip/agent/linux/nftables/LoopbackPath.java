@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends commands through a packet socket on the loopback interface, which is the only way from a process into a hook of the
- * {@code arp} family. Reads the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in {@code
- * net/netfilter/nf_tables_api.c}). Not safe for use by several threads.
+ * {@code arp} family. Reads the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in
+ * {@code net/netfilter/nf_tables_api.c}). Not thread-safe.
  */
 final class LoopbackPath implements PacketPath {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
@@ -39,10 +39,10 @@ final class LoopbackPath implements PacketPath {
         this.table = table;
     }
 
-    /** In the network namespace of the calling thread. */
+    /** Opens the path in the network namespace of the calling thread. */
     static LoopbackPath open(String table) throws NetlinkException {
         NetlinkSocket netlink = NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT);
-        // With protocol 0 it receives nothing.
+        // With protocol 0, the socket receives nothing.
         int packets = Libc.socket(Libc.AF_PACKET, Libc.SOCK_DGRAM | Libc.SOCK_CLOEXEC, 0);
         if (packets < 0) {
             int errno = Libc.errno();
@@ -52,7 +52,7 @@ final class LoopbackPath implements PacketPath {
         return new LoopbackPath(netlink, packets, table);
     }
 
-    /** As a link-layer broadcast: if the rules are missing, the kernel neither forwards such a packet nor quotes it in ICMP. */
+    /** Sends a link-layer broadcast, which the kernel neither forwards nor quotes in ICMP if the rules are missing. */
     @Override
     public void send(GateCommand command) {
         byte[] packet = command.toBytes();
@@ -71,7 +71,7 @@ final class LoopbackPath implements PacketPath {
 
     @Override
     public Map<Key, Integer> find(PacketFamily family, String set, List<Key> keys) throws NetlinkException {
-        // A request for several elements would end at the first that is missing.
+        // A request for several elements would stop at the first missing one.
         List<NetlinkWriter> requests = keys.stream()
                 .map(key -> NftChannel.elements(
                         request(Nft.NFT_MSG_GETSETELEM, family).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set),
@@ -119,7 +119,7 @@ final class LoopbackPath implements PacketPath {
         void read(int request, Attributes answer) throws PacketFormatException;
     }
 
-    /** Sends the requests in one datagram. Each gets one answer, or an error, and ENOENT is passed over. */
+    /** Sends the requests in one datagram. Each gets one answer, or an error, and ENOENT is ignored. */
     private void ask(List<NetlinkWriter> requests, Answers answers) throws NetlinkException {
         int first = sequence;
         ByteArrayOutputStream datagram = new ByteArrayOutputStream();

@@ -151,9 +151,7 @@ public final class NftFence implements KernelFence {
                 .anyMatch(ip -> PacketFamily.IPV6.has(ip) && !ip.isLinkLocalAddress() && !ip.isLoopbackAddress());
     }
 
-    /**
-     * @param ipv6 whether to fail if the fence cannot guard IPv6 addresses
-     */
+    /** @param ipv6 whether to fail if the fence cannot guard IPv6 addresses */
     private NftFence create(boolean ipv6) throws NetlinkException {
         try {
             removeNetdevTable(transactions);
@@ -411,9 +409,7 @@ public final class NftFence implements KernelFence {
         return !deaf;
     }
 
-    /**
-     * @param deleted the addresses of deleted VIPs, which stay fenced if they were guarded in the meantime
-     */
+    /** @param deleted the addresses of deleted VIPs, which stay fenced if they were guarded in the meantime */
     void unfence(NftTransactions kernel, Set<InetAddress> services, Set<InetAddress> deleted) throws NetlinkException {
         List<InetAddress> ips = new ArrayList<>(services);
         ips.addAll(deleted);

@@ -12,13 +12,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Lowers the priority of a command that was started in an agent's control group from outside, as by {@code kubectl exec}. The
+ * Lowers the priority of a command that was started in an agent's cgroup from outside, for example by {@code kubectl exec}. The
  * two then share one CPU request, and a starting JVM would use it up (docs/adr/0010).
  *
- * <p>This runs at the start of each command. So it uses no logger and no lambda, and elsewhere reads three files at most.
+ * <p>This runs at the start of every command, so it uses no logger and no lambda, and reads at most three files in all other
+ * cases.
  */
 public final class CommandPriority {
-    /** The subcommands that keep a lease. */
+    /** The subcommands that hold a lease. */
     private static final Set<String> AGENTS = Set.of("start", "elect");
 
     private static final int LOWEST = 19;
@@ -26,13 +27,13 @@ public final class CommandPriority {
     private final Path root;
     private final Path proc;
 
-    /** @param root has {@code proc} and {@code sys} */
+    /** @param root the directory that contains {@code proc} and {@code sys} */
     CommandPriority(Path root) {
         this.root = root;
         this.proc = root.resolve("proc");
     }
 
-    /** Needs no privilege. Threads that are started later inherit the priority. */
+    /** Lowers this process's priority if necessary. Requires no privileges. Threads that start later inherit the priority. */
     public static void yieldToAgent(String... arguments) {
         CommandPriority priority = new CommandPriority(Path.of("/"));
         if (priority.mustYield(arguments)) {
@@ -49,7 +50,7 @@ public final class CommandPriority {
             return false;
         }
         String groups = read("self", "cgroup");
-        // A program that the agent runs has its parent in the group, and so has a command in a user's shell.
+        // The parent is in the same cgroup both for programs that the agent runs and for commands in a user's shell.
         if (!hasOwnWeight(groups) || groups.equals(read(parent(), "cgroup"))) {
             return false;
         }
@@ -61,7 +62,10 @@ public final class CommandPriority {
         return false;
     }
 
-    /** Otherwise a low priority would yield to the whole machine. The lines are {@code ID:CONTROLLERS:PATH} (cgroups(7)). */
+    /**
+     * Whether the cgroup has its own CPU weight. Without one, a low priority would yield to the whole machine. The lines are
+     * {@code ID:CONTROLLERS:PATH} (cgroups(7)).
+     */
     private boolean hasOwnWeight(String groups) {
         for (String line : groups.split("\n", -1)) {
             String[] fields = line.split(":", 3);
@@ -79,7 +83,7 @@ public final class CommandPriority {
         return false;
     }
 
-    /** "0" if the parent is outside this PID namespace. */
+    /** The parent's PID, or "0" if the parent is outside this PID namespace. */
     private String parent() {
         for (String line : read("self", "status").split("\n", -1)) {
             if (line.startsWith("PPid:")) {
@@ -101,7 +105,7 @@ public final class CommandPriority {
         return false;
     }
 
-    /** On Linux, each thread has its own priority. The JVM may start another one meanwhile. */
+    /** On Linux, each thread has its own priority. The JVM may start new threads during the loop. */
     private void lowerAllThreads() {
         Set<String> lowered = new HashSet<>();
         for (boolean more = true; more; ) {
@@ -119,7 +123,7 @@ public final class CommandPriority {
         return Objects.requireNonNullElse(directory.toFile().list(), new String[0]);
     }
 
-    /** Empty if the process has ended, or is hidden. */
+    /** Reads a process's file. Empty if the process has exited or is hidden. */
     private String read(String process, String file) {
         try {
             return Files.readString(proc.resolve(process, file), ISO_8859_1);

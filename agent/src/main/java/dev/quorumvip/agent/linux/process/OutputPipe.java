@@ -21,10 +21,10 @@ final class OutputPipe implements AutoCloseable {
 
     private static final int LONGEST = 256;
 
-    /** Of UTF-8, for so many characters. */
+    /** The maximum UTF-8 size of that many characters. */
     private static final int MOST_BYTES = 4 * LONGEST;
 
-    /** Between two looks at the clock. */
+    /** The maximum number of bytes to read between two checks of the clock. */
     private static final int MOST_AT_ONCE = 1 << 20;
 
     private final int readEnd;
@@ -48,7 +48,7 @@ final class OutputPipe implements AutoCloseable {
         return new File("/proc/self/fd/" + readEnd);
     }
 
-    /** Reads the available output without waiting. Returns whether more may come. */
+    /** Reads the available output without blocking. Returns whether more may come. */
     boolean drain() {
         byte[] part = new byte[8_192];
         for (int taken = 0; taken < MOST_AT_ONCE; ) {
@@ -66,7 +66,7 @@ final class OutputPipe implements AutoCloseable {
         return OneLine.of(kept.toString(StandardCharsets.UTF_8), LONGEST);
     }
 
-    /** If background processes remain, a {@code cat} discards their output. It ends with them, also after the agent. */
+    /** If background processes remain, a {@code cat} discards their output. It exits when they do, and may outlive the agent. */
     @Override
     public void close() {
         try {

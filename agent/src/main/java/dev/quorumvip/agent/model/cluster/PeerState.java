@@ -6,11 +6,11 @@ public enum PeerState {
     STARTING,
     STOPPING,
     AWAITING_FOUNDING,
-    /** It is not the member any more, as after its disk was emptied. */
+    /** The agent is no longer that member, for example because its disk was wiped. */
     NEW_NODE,
     OTHER_CLUSTER,
     REMOVED,
-    /** No answer says this. Its datagrams cannot be opened. */
+    /** The agent's datagrams cannot be decrypted. This state is inferred, and never sent in a reply. */
     OTHER_SECRET;
 
     /** Whether the agent cannot return as the member that it was. */

@@ -16,7 +16,7 @@ final class ServiceVipName {
     private static final int HASH_BYTES = 5;
     private static final Pattern NAME = Pattern.compile("(.+)-([0-9a-f]{10})");
 
-    /** The operator cuts NAMESPACE-NAME at 52 characters and removes trailing hyphens. The hash cannot be verified then. */
+    /** The operator truncates NAMESPACE-NAME to 52 characters and removes trailing hyphens. The hash then cannot be verified. */
     private static final int MAYBE_CUT = 48;
 
     private ServiceVipName() {}

@@ -7,7 +7,7 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 public final class StayText {
     private StayText() {}
 
-    /** Why it should leave, and why it does not. It follows "although". */
+    /** Why the VIP should move, and why it does not. The text follows "although". */
     public static String reasons(Stay stay) {
         String despite = switch (stay.despite()) {
             case UNHEALTHY -> "a health check fails there";

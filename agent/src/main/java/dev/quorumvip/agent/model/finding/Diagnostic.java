@@ -37,9 +37,7 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
         OLD_LEASES
     }
 
-    /**
-     * @param lastAnswer the text of a member's last answer
-     */
+    /** @param lastAnswer the text of a member's last answer */
     record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer)
             implements OfCluster {}
 

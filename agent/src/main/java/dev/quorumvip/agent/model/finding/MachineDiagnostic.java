@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** What only an agent can find out about its own machine. An {@code error} is in the words of the kernel or of a library. */
+/** A problem that only an agent can detect on its own machine. An {@code error} field is a kernel or library message. */
 public sealed interface MachineDiagnostic extends Diagnostic {
     /** Findings without fields. */
     enum Plain implements MachineDiagnostic {
@@ -17,7 +17,7 @@ public sealed interface MachineDiagnostic extends Diagnostic {
         FOUNDING_VIPS_CHANGED
     }
 
-    /** @param intended whether the configuration switches the fence off */
+    /** @param intended whether the configuration disables the fence */
     record NoKernelFence(boolean intended, String error) implements MachineDiagnostic {}
 
     record PortsNotLimited(String error) implements MachineDiagnostic {}
@@ -58,15 +58,15 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record OtherSecret(InetAddress peer) implements MachineDiagnostic {}
 
-    /** @param certificates whether this agent uses certificate files, and not keys from the secret */
+    /** @param certificates whether this agent uses certificate files instead of keys derived from the secret */
     record HandshakeFailed(InetAddress peer, boolean certificates, String error) implements MachineDiagnostic {}
 
     /** Only one side speaks TLS. */
     record TlsMismatch(InetAddress peer, boolean tlsHere) implements MachineDiagnostic {}
 
     /**
-     * @param result the latest one; empty if this node does not allow the command
-     * @param decisive whether the node is unhealthy, and does not just have a lower priority
+     * @param result the latest result; empty if this node does not allow the command
+     * @param decisive whether the node is unhealthy, as opposed to only having a lower priority
      */
     record CheckFails(String check, List<String> vips, Optional<String> result, boolean decisive)
             implements MachineDiagnostic {}
@@ -88,10 +88,10 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record RestartNeeded(List<String> settings) implements MachineDiagnostic {}
 
-    /** @param problems as the configuration's reader worded them */
+    /** @param problems the messages of the configuration loader */
     record ReloadInvalid(List<String> problems) implements MachineDiagnostic {}
 
-    /** The agent could not check whether the reload would cost it a VIP. */
+    /** The agent could not check whether the reload would make it lose a VIP. */
     record ReloadUnchecked(String error) implements MachineDiagnostic {}
 
     /** @param check the health check that would be forbidden; empty if the new labels do not match */

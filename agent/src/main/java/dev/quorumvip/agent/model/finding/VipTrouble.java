@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is wrong with a VIP. Maps of obstacles list the nodes that have each. */
+/** A problem with a VIP. Each obstacle map lists the nodes that have each obstacle. */
 public sealed interface VipTrouble {
     record Conflict(AddressConflictStatus conflict) implements VipTrouble {}
 

@@ -5,7 +5,7 @@ import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import java.util.Optional;
 
-/** The negative answers to a request to join. The datagram carries them as text, which the joining node only displays. */
+/** The negative answers to a join request. The datagram carries them as text, which the joining node only displays. */
 public record JoinAnswers(Message.Join join) {
     public Message notInCluster() {
         return notYet("the contacted node is not in a cluster yet");

@@ -25,9 +25,7 @@ public record VipChangeSet(SortedMap<String, VipDefinition> set, SortedSet<Strin
     /** The first change that the log would refuse. */
     public record Refusal(String vip, RefusalCause cause) {}
 
-    /**
-     * @param present the cluster's current VIPs
-     */
+    /** @param present the cluster's current VIPs */
     public Command.Transaction transaction(Map<String, VipDefinition> present) {
         return new Command.Transaction(List.copyOf(changes(present).values()));
     }

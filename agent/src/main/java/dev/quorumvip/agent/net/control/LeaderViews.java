@@ -15,8 +15,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Gets the leader's view of the cluster, for a node without a current replica. The answer is kept for half a second,
- * because clients poll the status.
+ * Gets the leader's view of the cluster, for a node without a current replica. The answer is cached for half a second, because
+ * clients poll the status.
  */
 final class LeaderViews {
     private static final Duration FRESH = Duration.ofMillis(500);
@@ -43,14 +43,14 @@ final class LeaderViews {
         return latest.isPresent() && loop.now() - latestAt < FRESH.toNanos() ? latest : freshFromLeader();
     }
 
-    /** The same, but a kept view is used only if it has the log up to {@code index}, and this node's own changes. */
+    /** Like {@code fromLeader()}, but uses a cached view only if it includes {@code index} and this node's own changes. */
     synchronized Optional<View> fromLeader(long index) {
         return outdated || latest.filter(view -> view.logIndex() < index).isPresent()
                 ? freshFromLeader()
                 : fromLeader();
     }
 
-    /** This node has proposed a change. It does not wait for a query that is under way. */
+    /** Invalidates the cache after this node has proposed a change. Does not wait for a query in progress. */
     void outdate() {
         outdated = true;
     }
@@ -60,7 +60,7 @@ final class LeaderViews {
         return MemberLookup.areConfirmed(view.members()) && view.vips().stream().allMatch(VipStatus::confirmed);
     }
 
-    /** Like {@link #fromLeader()}, but it always asks. */
+    /** Like {@link #fromLeader()}, but bypasses the cache. */
     synchronized Optional<View> freshFromLeader() {
         outdated = false;
         try {
@@ -77,7 +77,7 @@ final class LeaderViews {
         return latest.map(ClusterStatusReport::unknown);
     }
 
-    /** A query fails when this node's peer is replaced. Then the next peer asks again, in the time that is left. */
+    /** A query fails when this node's peer is replaced. It is then retried on the next peer, within the remaining time. */
     private byte[] askLeader() throws InterruptedException, ExecutionException, TimeoutException {
         long deadline = loop.now() + Waiter.PATIENCE.toNanos();
         try {

@@ -64,9 +64,7 @@ public final class LoopControlPlane extends AgentControlPlane {
     private final LifecycleMachine<? extends MemberFacts> lifecycle;
     private final HolderParts parts;
 
-    /**
-     * @param dataDirectory used in messages that name one of its files
-     */
+    /** @param dataDirectory used in messages that name one of its files */
     public LoopControlPlane(
             HolderParts parts,
             LifecycleMachine<? extends MemberFacts> lifecycle,

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a REST request expects of the cluster. From feature level 4 on, the state machine decides in the same step as the
- * change. Below that, the log cannot carry conditions, and the agent compares them with the leader's view.
+ * The preconditions of a REST request. From feature level 4, the state machine checks them atomically with the change. Below
+ * that, the log cannot carry conditions, and the agent compares them with the leader's view.
  */
 record WriteConditions(List<ExpectVip> vips, Optional<ExpectLabels> labels) {
     static WriteConditions of(List<ExpectVip> vips) {
@@ -26,7 +26,7 @@ record WriteConditions(List<ExpectVip> vips, Optional<ExpectLabels> labels) {
         return vips.isEmpty() && labels.isEmpty();
     }
 
-    /** The command that makes the change only if they are met. */
+    /** Wraps a change in a transaction that applies only if the conditions are met. */
     Command.Transaction guard(Command change) {
         List<Command> commands = new ArrayList<>(vips);
         labels.ifPresent(commands::add);

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 
 /** The body of {@code PUT /v1/members/{id}/labels}, {@link dev.quorumvip.api.LabelsRequest}. */
 record LabelsBody(SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected) {
-    /** A Kubernetes node has some thirty labels. Each has at most 380 bytes. */
+    /** A Kubernetes node has about thirty labels. Each has at most 380 bytes. */
     private static final int MOST_LABELS = 128;
 
     static LabelsBody read(byte[] bytes) throws InvalidRequestException {

@@ -16,12 +16,12 @@ record Preconditions(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
     private static final String IF_NONE_MATCH = "If-None-Match";
     private static final int MOST_TAGS = 16;
 
-    /** A shell removes the quotes easily, so a revision is accepted without them. */
+    /** A revision is also accepted without quotes, because shells easily strip them. */
     private static final Pattern REVISION = Pattern.compile("(\"?)([1-9][0-9]{0,17})\\1");
 
     private static final Pattern ENTITY_TAG = Pattern.compile("(W/)?\"[^\"]*\"");
 
-    /** Stands for a weak or foreign tag, which matches nothing. */
+    /** Represents a weak or foreign tag, which matches nothing. */
     private static final long NO_REVISION = 0;
 
     static Preconditions of(Headers request) {
@@ -36,7 +36,7 @@ record Preconditions(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
         return "\"" + revision + "\"";
     }
 
-    /** What they expect of this virtual IP; empty if the request has no condition. */
+    /** The condition on this virtual IP; empty if the request has none. */
     Optional<ExpectVip> on(String vip) throws InvalidRequestException {
         if (ifNoneMatch != null) {
             if (ifMatch != null || !ifNoneMatch.equals("*")) {
@@ -67,7 +67,7 @@ record Preconditions(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
         throw invalid(IF_MATCH, "must be *, or up to " + MOST_TAGS + " ETags of the virtual IP, such as \"7\"");
     }
 
-    /** For a route without entity tags. A condition must not be ignored in silence. */
+    /** Rejects any condition, for a route without entity tags. A condition must not be ignored silently. */
     void refuse() throws InvalidRequestException {
         if (ifMatch != null || ifNoneMatch != null) {
             throw invalid(

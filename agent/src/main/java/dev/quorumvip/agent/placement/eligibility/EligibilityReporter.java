@@ -82,9 +82,7 @@ public final class EligibilityReporter {
     private long newest;
     private long sequence;
 
-    /**
-     * @param timing this node's lease timing
-     */
+    /** @param timing this node's lease timing */
     public EligibilityReporter(
             AgentLoop loop, LeaseTiming timing, Checks checks, Interfaces interfaces, Voters voters) {
         this.timing = timing;

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *     the lease is valid until s + L.
  * After a newer voter set is learned: further rounds are counted under it; rounds in flight keep theirs.
  * After the deadline: nothing may be held, until a later round succeeds.
- * After a probe, which asks for no promise: the deadline stays, whoever acknowledges it.
+ * After a probe, which asks for no promise: the deadline is unchanged, regardless of acks.
  * </pre>
  *
  * The deadline counts from the <em>send</em> time, because a voter's promise begins no earlier than that

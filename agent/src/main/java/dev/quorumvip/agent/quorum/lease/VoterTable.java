@@ -15,15 +15,15 @@ import java.util.OptionalLong;
  * again.
  *
  * <pre>
- * After an ack at t for a promise P: nobody is told before t + P·(1+ρ) that the session is closed.
+ * After an ack at t for a promise P: the session is not reported as closed before t + P·(1+ρ).
  * After a close: no renewal of that session, or of an older one of the node, is acknowledged again, ever.
  * After a settle for version v: no renewal of version v or older is acknowledged again, ever.
- * After a restart: nothing is closed and nothing settled for the longest promise ever given, because what was promised
+ * After a restart: nothing is closed and nothing settled for the longest promise ever given, because each earlier promise
  *     is forgotten.
  * </pre>
  *
- * Every answer with {@code persist} set may leave this node only once {@link #record()}, as it was when the answer was
- * made, is on disk, and {@link #written} has been told so. The table itself acts on it at once, so that an ack can
+ * Every answer with {@code persist} set may be sent only once {@link #record()}, as it was when the answer was
+ * made, is on disk, and {@link #written} has been called. The table applies the change immediately, so that an ack can
  * never overtake a close.
  */
 public final class VoterTable {

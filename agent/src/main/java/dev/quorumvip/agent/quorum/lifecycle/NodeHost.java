@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The disk, the Raft peer and the process of a {@link LifecycleMachine}. Calls and callbacks run on the agent's loop. */
 public interface NodeHost {
-    /** As on disk when the agent started. */
+    /** The membership record that was on disk at startup. */
     Optional<Membership> membership();
 
-    /** As on disk when the agent started. */
+    /** The recovery record that was on disk at startup. */
     Optional<RecoveryRecord> recovery();
 
     /** The node that ran in this data directory before, if it belonged to a cluster. */
@@ -31,36 +31,36 @@ public interface NodeHost {
     /** The longest promise that this node has ever given as a voter. */
     long longestPromiseNanos();
 
-    /** Writes the record, after those before it. Runs {@code then} once it is on disk. */
+    /** Writes the record, after all earlier ones. Runs {@code then} once it is on disk. */
     void write(RecoveryRecord record, Runnable then);
 
     /** Saves the state of a replica that is about to be deleted. */
     void saveDefinitions(UUID clusterId, Applied applied);
 
-    /** Reads the newest definitions on disk, after all that were saved before. */
+    /** Reads the newest definitions on disk, after all pending saves have completed. */
     CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership);
 
     /**
-     * Starts a Raft peer. It replaces the former one, even if that is still starting.
+     * Starts a Raft peer. It replaces the previous peer, even one that is still starting.
      *
-     * @param founds whether the peer has to begin a new log, unless it has one
+     * @param founds whether the peer must initialize a new log if it has none
      */
     void startPeer(Membership membership, boolean founds, Runnable started);
 
     void stopPeer();
 
-    /** Tells the peer where to send proposals. */
+    /** Sets the voters to which the peer sends proposals. */
     void useVoters(VoterSet voters);
 
     /** False if a running member's Raft port is known to be blocked. */
     boolean raftPortsAreOpen();
 
-    /** The cluster has at least this level. */
+    /** Records that the cluster has at least this feature level. */
     void levelSeen(FeatureLevel level);
 
     UUID newClusterId();
 
-    /** Starts the agent again, once the peer has stopped and all writes have ended. */
+    /** Restarts the agent, once the peer has stopped and all writes have completed. */
     void restart();
 
     /** See {@link RunningMember.Owner#notThisNode}. */

@@ -28,6 +28,6 @@ public interface NodeParts {
     /** The labels in this node's configuration. */
     SortedMap<String, String> labels();
 
-    /** The promise that this node asks of the voters with each renewal. */
+    /** The promise that this node requests from the voters with each renewal. */
     Duration promise();
 }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * How a node gets into a cluster, as its configuration says.
+ * The settings for founding or joining a cluster.
  *
- * @param foundingVips what a cluster begins with that this node founds
+ * @param foundingVips the initial VIPs of a cluster that this node founds
  */
 public record NodeSettings(
         String name,

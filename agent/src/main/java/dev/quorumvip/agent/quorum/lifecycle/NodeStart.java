@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The steps by which a starting agent prepares its data directory. After a crash at any of them, the next start continues. */
+/** Prepares the data directory at startup. After a crash at any step, the next start resumes. */
 public final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
@@ -14,10 +14,10 @@ public final class NodeStart {
     public interface Directory {
         StoredNode stored();
 
-        /** Saves the node's VIP definitions for users, and names them. */
+        /** Saves the node's VIP definitions to a file for the user, and logs their names. */
         void saveFormerVips();
 
-        /** Gives the node up, and creates a new one. The record of recoveries stays. */
+        /** Abandons the node, and creates a new one. The recovery record is kept. */
         void replaceNode();
 
         /** Records that the node runs on this machine. */
@@ -40,7 +40,7 @@ public final class NodeStart {
                     .log("{}: continuing as a new node", over.get());
             directory.saveFormerVips();
             if (!former.handsOver()) {
-                // Only the node right after the recovery may found its cluster.
+                // Only the node created directly after the recovery may found the new cluster.
                 former.recovery().ifPresent(known -> directory.write(known.withNext(Optional.empty())));
             }
             directory.replaceNode();

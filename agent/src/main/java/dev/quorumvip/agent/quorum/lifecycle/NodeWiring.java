@@ -9,10 +9,10 @@ public interface NodeWiring<M extends RunningMember> {
     /** Creates the member without starting it. While it has no replica, it saves the definitions that the leader sends. */
     M newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner);
 
-    /** This node has begun to act as a member. */
+    /** Called when this node starts acting as a member. */
     void admitted();
 
-    /** The agent stops without having been a member. */
+    /** Called when the agent stops without having been a member. */
     void stoppedOutside();
 
     void leadershipSeen(Leadership leadership);

@@ -7,7 +7,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import java.util.concurrent.CompletableFuture;
 
-/** All that a node does while it is a member, as far as its {@link LifecycleMachine} controls it. */
+/** A running member, as its {@link LifecycleMachine} sees it. */
 public interface RunningMember {
     /** Events that the agent has to act on. */
     interface Owner {
@@ -15,16 +15,13 @@ public interface RunningMember {
 
         void voterSetLearned(VoterSet voters);
 
-        /** The cluster has removed this node for good. */
+        /** The cluster has removed this node permanently. */
         void removed();
 
-        /**
-         * The node that the cluster knows by this id is another one. The agent has to end, and must not be started
-         * again.
-         */
+        /** The cluster knows a different node by this id. The agent must exit, and must not be restarted. */
         void notThisNode(String why);
 
-        /** An internal error. The agent has to remove all addresses and to end. */
+        /** Reports an internal error. The agent must remove all addresses and exit. */
         void fault(String what, Throwable cause);
     }
 
@@ -32,14 +29,14 @@ public interface RunningMember {
 
     void received(NodeId sender, ClusterAddress from, Message.InCluster message);
 
-    /** A node asks to become a member. */
+    /** Handles a join request. */
     void knock(Message.Join join);
 
-    /** New log entries were applied, or the leader has changed. */
+    /** Called when log entries have been applied or the leader has changed. */
     void consensusMoved();
 
     SessionClient session();
 
-    /** Removes and releases all VIPs. Completes when that is in the log. */
+    /** Removes and releases all VIPs. Completes when the releases are committed. */
     CompletableFuture<Void> stop();
 }

@@ -6,7 +6,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** What a data directory says about its node. It decides whether that node continues when the agent starts. */
+/** The node state stored in a data directory. It determines whether that node is resumed when the agent starts. */
 public record StoredNode(NodeId id, Optional<Membership> membership, Optional<RecoveryRecord> recovery) {
     /** The reason to start a new node in this directory; empty if this one is still needed. */
     public Optional<String> whyOver(boolean awaitFounding) {
@@ -19,7 +19,7 @@ public record StoredNode(NodeId id, Optional<Membership> membership, Optional<Re
         return awaitFounding && isRemoved() ? Optional.of("this node was removed from its cluster") : Optional.empty();
     }
 
-    /** Whether an agent that continues this node has to refuse to start. */
+    /** Whether the agent must refuse to start with this node. */
     public boolean needsReset() {
         return isRemoved() && !isReplaced();
     }
@@ -35,14 +35,14 @@ public record StoredNode(NodeId id, Optional<Membership> membership, Optional<Re
                 .isPresent();
     }
 
-    /** Whether it has recovered or rejoined, which a new node has to complete. */
+    /** Whether this node has started a recovery or a rejoin, which a new node must complete. */
     boolean handsOver() {
         return recovery.flatMap(RecoveryRecord::next)
                 .filter(next -> next.former() == id.value())
                 .isPresent();
     }
 
-    /** The membership that makes the new node after a recovery the founder of the new cluster, if that is still to write. */
+    /** The membership record that makes the new node the founder of the recovered cluster, if it has not been written yet. */
     Optional<Membership> asFounder(ClusterAddress address) {
         return recovery.filter(known ->
                         known.next().filter(RecoveryRecord.NextNode::founds).isPresent())

@@ -7,8 +7,8 @@ import dev.quorumvip.api.MemberLabels;
 import java.util.function.Predicate;
 
 /**
- * Restricts the votes to the members of a Kubernetes control plane, if there are any. The agents of other nodes start only when
- * the control plane's VIP is served. If that needed their votes, nothing would start after a power cut.
+ * Restricts voting to the members of a Kubernetes control plane, if there are any. The agents of other nodes start only when the
+ * control plane's VIP is served. If that needed their votes, nothing would start after a power outage.
  */
 final class ControlPlaneVotes {
     private ControlPlaneVotes() {}

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * Delays the exit of a stopping agent while the cluster needs its vote.
  *
  * <pre>
- * After the stop has begun: tell the members, and ask whether they stay. Repeat that until the end.
- * After a majority has answered that it stays: end. That takes one round trip, and changes no voters.
- * Otherwise the leader may move votes to members that stay, see {@link VoterPlanner}. After it has: end.
- * After it is clear that no vote can be moved, or after {@link #LIMIT}: warn that the quorum ends, and end.
+ * After the stop has begun: notify the members, and ask whether they keep running. Repeat until the exit.
+ * After a majority has answered that it keeps running: exit. That takes one round trip, and changes no voters.
+ * Otherwise the leader may move votes to members that keep running ({@link VoterPlanner}). After the move: exit.
+ * After it is clear that no vote can be moved, or after {@link #LIMIT}: warn that the quorum will be lost, and exit.
  * </pre>
  *
- * Only answers to this node's own question count. So of agents that stop at the same time, the last to ask knows of all others.
+ * Only answers to this node's own request count, so if several agents stop at once, the last to ask knows of the others.
  */
 public final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);

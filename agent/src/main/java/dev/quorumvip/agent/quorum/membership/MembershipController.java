@@ -63,9 +63,7 @@ public final class MembershipController {
     private long nextMembershipStep;
     private boolean stepping;
 
-    /**
-     * @param lookAgain called when the next step can be planned immediately
-     */
+    /** @param lookAgain called when the next step can be planned immediately */
     public MembershipController(
             NodeId self,
             AgentLoop loop,

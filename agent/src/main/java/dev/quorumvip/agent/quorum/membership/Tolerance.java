@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many failures the cluster survives.
+ * How many failures the cluster can tolerate.
  *
  * @param changing whether the number is about to change: votes are being moved, or links are being tested
- * @param limit why no failure is survived; empty if one is
+ * @param limit why the cluster tolerates no failure; empty if it tolerates at least one
  */
 public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
 
-    /** @param nodes the names of the members that the cause is about */
+    /** @param nodes the names of the affected members */
     public record Limit(Cause cause, List<String> nodes, Optional<String> onlyVoter) {}
 
     public enum Cause {

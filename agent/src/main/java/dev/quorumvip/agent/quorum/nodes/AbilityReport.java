@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which VIPs a node cannot serve, by one of its reports. It may have several pages. */
+/** A node's report of the VIPs that it cannot serve. A report may span several pages. */
 public final class AbilityReport {
     /** How long recoveries are remembered. No definition has a longer preemption delay. */
     private static final Duration REMEMBERED = Duration.ofHours(24);
@@ -31,7 +31,7 @@ public final class AbilityReport {
         return upTo >= definition.value();
     }
 
-    /** Why the node cannot serve the VIP, or only with a lower priority. */
+    /** Why the node cannot serve the VIP, or can serve it only with a lower priority. */
     public Optional<Inability> inability(DefinitionNumber definition) {
         return Optional.ofNullable(inabilities.get(definition));
     }

@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * What a node has reported in its renewals.
  *
  * @param sinceNanos since when the node has renewed this session without a gap, and with the same {@code eligible}
- * @param pace how long it takes from one renewal to the next: its profile may be slower than this node's
- * @param holdings from all pages. Later renewals of the session change this map
+ * @param pace the node's renewal interval; its profile may be slower than this node's
+ * @param holdings merged from all pages. Later renewals of the session modify this map
  */
 public record LastRenewal(
         long atNanos,
@@ -28,10 +28,10 @@ public record LastRenewal(
         long epoch,
         NavigableMap<GrantNumber, Holding> holdings) {
 
-    /** After so many of its own intervals a node is silent, if its profile is slower than this node's. */
+    /** A node with a slower profile than this node's counts as silent after this many of its own intervals. */
     private static final int RENEWALS_MISSED = 3;
 
-    /** The same on a follower, which may get only every third renewal. */
+    /** The limit on a follower, which may receive only every third renewal. */
     private static final int RENEWALS_MISSED_BY_FOLLOWER = 5;
 
     /** The first renewal that arrives from a node. */
@@ -39,7 +39,7 @@ public record LastRenewal(
         return of(renew, from, now, now, Duration.ZERO, page(renew));
     }
 
-    /** @param gap a longer silence is a gap */
+    /** @param gap the longest silence that does not count as a gap */
     LastRenewal next(Renew renew, ClusterAddress from, Duration gap, long now) {
         if (renew.session().epoch() != epoch) {
             return of(renew, from, now, now, pace, page(renew));
@@ -67,7 +67,7 @@ public record LastRenewal(
                 holdings);
     }
 
-    /** What the node has on an interface under this grant. */
+    /** The node's holding under this grant. */
     public Optional<Holding> holding(GrantNumber grant) {
         return Optional.ofNullable(holdings.get(grant));
     }
@@ -84,19 +84,19 @@ public record LastRenewal(
         return now - atNanos <= Math.max(span.toNanos(), renewals * pace.toNanos());
     }
 
-    /** The average of some rounds: a node that was suspended once, or renews early once, is as slow as before. */
+    /** A moving average, so that a single pause or early renewal barely changes the pace. */
     private Duration paceWith(Renew renew, long now) {
         if (round >= renew.round()) {
             return pace;
         }
         long last = (now - atNanos) / (renew.round() - round);
-        // Duration would calculate with BigDecimal, for each renewal.
+        // Duration arithmetic would use BigDecimal, and this runs for every renewal.
         return Duration.ofNanos(pace.isZero() ? last : (7 * pace.toNanos() + last) / 8);
     }
 
     /**
-     * Replaces the range of grants that the page in this renewal covers. The others stay, also when the node has cut its list
-     * into pages anew.
+     * Replaces the range of grants that the page in this renewal covers. Other grants are kept, even if the node has repaginated
+     * its list.
      */
     private NavigableMap<GrantNumber, Holding> holdingsWith(Renew renew) {
         NavigableMap<GrantNumber, Holding> page = page(renew);

@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sends this node's reports, and repeats them by the rule of {@link ReportKind}. Call it only on the loop's thread. */
+/** Sends this node's reports, and repeats them according to {@link ReportKind}. Must be used on the loop. */
 public final class Reporter {
     /** A voter that may have missed a report gets it within this time. */
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -37,7 +37,10 @@ public final class Reporter {
         }
     }
 
-    /** Call it with each renewal. Reports end with their session, and more voters may read them at another level. */
+    /**
+     * Call with each renewal. Resends the reports if the session or the feature level has changed: reports expire with their
+     * session, and more voters may be able to read them at a new level.
+     */
     public void renewing(long sessionEpoch, FeatureLevel known) {
         if (sessionEpoch != epoch || !known.equals(level)) {
             epoch = sessionEpoch;
@@ -46,7 +49,7 @@ public final class Reporter {
         }
     }
 
-    /** A voter may lack the reports: it is new, has restarted, or did not answer for a while. */
+    /** Resends the reports soon, for a voter that is new, has restarted, or did not answer for a while. */
     public void repeat() {
         for (Repetition repetition : reports.values()) {
             if (repetition.pause.compareTo(SOON) > 0) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Whether a node gets answers on a segment, by its reports. Times are clock readings in nanoseconds.
+ * Whether a node gets answers on a segment, according to its reports. Times are clock readings in nanoseconds.
  *
  * <p>{@code connectedAt} and {@code cutOffSince} are facts about the past, so they outlive the report and the session.
  *
@@ -18,13 +18,13 @@ import java.util.OptionalLong;
 public record SegmentHistory(
         Reach reach, long epoch, long sinceNanos, long atNanos, OptionalLong connectedAt, OptionalLong cutOffSince) {
 
-    /** When a segment works again for all, nodes notice within this time of each other. */
+    /** When a segment recovers, all nodes notice within this time of each other. */
     private static final Duration STEADY = Duration.ofMillis(1500);
 
     static final SegmentHistory NONE =
             new SegmentHistory(Reach.UNSURE, -1, 0, 0, OptionalLong.empty(), OptionalLong.empty());
 
-    /** @param repeated whether the last report is still valid, and says the same */
+    /** @param repeated whether the last report is still valid, and has the same value */
     SegmentHistory reported(Reach next, long sessionEpoch, boolean repeated, long now) {
         OptionalLong cutOff = switch (next) {
             case CONNECTED -> OptionalLong.empty();
@@ -35,14 +35,16 @@ public record SegmentHistory(
                 .confirmed(now);
     }
 
-    /** The node is alive, and has reported no change. */
+    /** Records that the node is alive, and has reported no change. */
     SegmentHistory confirmed(long now) {
         return reach == Reach.CONNECTED && now - sinceNanos >= STEADY.toNanos()
                 ? new SegmentHistory(reach, epoch, sinceNanos, atNanos, OptionalLong.of(now), cutOffSince)
                 : this;
     }
 
-    /** Whether this node got answers while the other one was cut off. The fault is then the other one's. */
+    /**
+     * Whether this node received answers while {@code other} was cut off, in which case the fault is on the other node's side.
+     */
     public boolean contradicts(SegmentHistory other) {
         return connectedAt.isPresent()
                 && other.cutOffSince.isPresent()

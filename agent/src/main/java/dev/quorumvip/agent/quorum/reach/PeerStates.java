@@ -8,28 +8,28 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Remembers which addresses were asked for their agent's state, and their answers. It is for display only. Times are in nanoseconds. */
+/** Tracks the state requests sent to other agents, and their answers. For display only. Times are in nanoseconds. */
 public final class PeerStates {
-    /** Clients poll the status, which asks. */
+    /** Limits the request rate, because each status poll triggers a request. */
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
     /** A little more than the interval at which findings are collected. */
     private static final Duration VALID = Duration.ofSeconds(4);
 
-    /** Who has answered, and what. */
+    /** A node's answer. */
     public record Answer(NodeId node, PeerState state, long at) {}
 
     private final Map<ClusterAddress, Long> asked = new HashMap<>();
     private final Map<ClusterAddress, Answer> answers = new HashMap<>();
 
-    /** Whether an answer would be known by now. */
+    /** Whether the address was asked recently, so that an answer would be known by now. */
     public boolean wasAsked(ClusterAddress address, long now) {
         asked.values().removeIf(at -> now - at > VALID.toNanos());
         answers.values().removeIf(answer -> now - answer.at > VALID.toNanos());
         return asked.containsKey(address);
     }
 
-    /** Returns whether a question is due, and then counts it as sent. */
+    /** Returns whether a request is due and, if so, records it as sent. */
     public boolean ask(ClusterAddress address, long now) {
         if (wasAsked(address, now) && now - asked.getOrDefault(address, now) < ASK_AGAIN.toNanos()) {
             return false;

@@ -24,7 +24,7 @@ public final class MemberSurvey {
     private List<ClusterAddress> voters = List.of();
     private long voterSetVersion = -1;
 
-    /** As far as they are known. */
+    /** The voters' ids, as far as they are known. */
     private final Map<ClusterAddress, NodeId> voterIds = new HashMap<>();
 
     MemberSurvey(UUID clusterId, NodeId node, ClusterAddress self) {
@@ -42,7 +42,7 @@ public final class MemberSurvey {
         members.remove(self);
     }
 
-    /** The set with the highest version counts. */
+    /** Adds a voter set. The set with the highest version wins. */
     void addVoters(long version, Collection<ClusterAddress> addresses) {
         addMembers(addresses);
         if (version > voterSetVersion) {
@@ -71,7 +71,7 @@ public final class MemberSurvey {
         }
     }
 
-    /** Any datagram of the cluster shows that its sender runs. */
+    /** Any datagram of the cluster shows that its sender is running. */
     void heard(NodeId sender, ClusterAddress from) {
         addMembers(List.of(from));
         answered.put(from, sender);
@@ -83,7 +83,7 @@ public final class MemberSurvey {
         answer.voters().ifPresent(this::addVoters);
     }
 
-    /** All but this node. */
+    /** All members except this node. */
     public List<ClusterAddress> members() {
         return List.copyOf(members);
     }
@@ -107,7 +107,7 @@ public final class MemberSurvey {
         return members.stream().filter(this::reaches).findFirst();
     }
 
-    /** A member with a valid lease: a majority answers that one, though perhaps not this node. */
+    /** A member with a valid lease: a majority answers that member, though perhaps not this node. */
     Optional<ClusterAddress> anyWithQuorum(List<ClusterAddress> among) {
         return among.stream()
                 .filter(member ->
@@ -123,7 +123,7 @@ public final class MemberSurvey {
         return answeringVoters() > voters.size() / 2;
     }
 
-    /** Whether the voters that answer could go on renewing leases after this node has stopped voting. */
+    /** Whether the voters that answer could keep renewing leases after this node has stopped voting. */
     boolean othersAreMajority() {
         long others = voters.stream()
                 .filter(voter -> !voter.equals(self) && answers(voter))

@@ -7,32 +7,32 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Chooses the number above which a recovered cluster counts its grants and revisions. The founder may have missed any
- * number of grants, and even whole recoveries.
+ * Chooses the number above which a recovered cluster numbers its grants and revisions. The founder may have missed any number of
+ * grants, and even whole recoveries.
  *
- * <p>Fencing tokens and revisions are compared whole, but routers see only a grant's remainder modulo {@link
- * GrantNumber#ROUTE_METRICS}. So the quotient and the remainder both have to rise:
+ * <p>Fencing tokens and revisions are compared in full, but routers see only a grant's remainder modulo
+ * {@link GrantNumber#ROUTE_METRICS}. So the quotient and the remainder both have to rise:
  *
  * <ul>
- *   <li>The quotient follows the wall clock, which covers all that the founder has missed. If the clock is behind, it still
- *       rises by one for each recovery.
- *   <li>The remainder skips at least {@link #STEP} grants for each recovery that the founder knows of. Within a step it
- *       follows the clock too, which usually orders two founders that have not heard of each other. It is sure to
- *       rise only if the founder was a member of the lost cluster.
+ *   <li>The quotient follows the wall clock, which covers everything that the founder has missed. If the clock is behind, it
+ *       still rises by one for each recovery.
+ *   <li>The remainder skips at least {@link #STEP} grants for each recovery that the founder knows of. Within a step it follows
+ *       the clock too, which usually orders two founders that have not heard of each other. It is guaranteed to rise only if the
+ *       founder was a member of the lost cluster.
  * </ul>
  */
 public final class NumberFloor {
-    /** A hundred failovers of a thousand VIPs. The metrics last for 75 recoveries. */
+    /** Enough for a hundred failovers of a thousand VIPs. The route metrics last for 75 recoveries. */
     private static final long STEP = 100_000;
 
-    /** With these two, numbers stay below 2^53, and thus exact in every JSON parser, until 2064. */
+    /** With this epoch and tick, numbers stay below 2^53, and thus exact in every JSON parser, until 2064. */
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final Duration TICK = Duration.ofSeconds(2);
 
     private NumberFloor() {}
 
-    /** The time to record for a recovery: at least a tick after the last one that is known, whatever the clock says. */
+    /** The time to record for a recovery: at least a tick after the last known recovery, regardless of the clock. */
     static long timeOfRecovery(long nowEpochMillis, Optional<RecoveryRecord> earlier) {
         long after = earlier.map(known -> known.successor().atEpochMillis() + TICK.toMillis())
                 .orElse(EPOCH.toEpochMilli());

@@ -115,9 +115,7 @@ public final class RecoveryProtocol {
     private Optional<RecoveryRecord> record;
     private CompletableFuture<Void> onDisk = CompletableFuture.completedFuture(null);
 
-    /**
-     * @param record the persisted record
-     */
+    /** @param record the persisted record */
     public RecoveryProtocol(
             NodeId self,
             ClusterAddress address,

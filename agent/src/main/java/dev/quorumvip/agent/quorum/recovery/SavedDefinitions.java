@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What users have set in a cluster, as one node knew it. No quorum confirms that it is current.
+ * A cluster's user-defined state, as one node last knew it. No quorum confirms that it is current.
  *
- * @param logIndex the last entry of the log that it contains
+ * @param logIndex the last log entry that this state reflects
  * @param level the cluster's feature level
- * @param keptEven how many VIPs may move at once to keep them spread evenly; 0 if that is off
+ * @param keptEven how many VIPs may move at once to keep them spread evenly; 0 if disabled
  * @param vips sorted by name
  * @param voterSetVersion the version of the voters among {@code members}; 0 if it is not known
  * @param labels this node's labels, if they were set from outside its configuration
@@ -46,7 +46,7 @@ public record SavedDefinitions(
         Optional<Map<String, String>> labels,
         boolean drained,
         @LeftOutWhenEmpty Optional<Long> lastNumber) {
-    /** A copy is not written again for each grant, so its {@code lastNumber} may be behind by so much. */
+    /** A copy is not rewritten for each grant, so its {@code lastNumber} may lag by this much. */
     private static final long NUMBER_LAG = 1_000;
 
     public SavedDefinitions {
@@ -85,7 +85,7 @@ public record SavedDefinitions(
             boolean voter,
             @LeftOutWhenEmpty Optional<Long> nodeId) {}
 
-    /** From a replica of the log. */
+    /** Extracts the definitions from a replica of the log. */
     public static SavedDefinitions of(UUID clusterId, NodeId self, Applied applied) {
         ClusterState state = applied.state();
         var own = state.member(self);
@@ -107,7 +107,7 @@ public record SavedDefinitions(
                 Optional.of(Math.max(state.lastGrant(), state.lastDefinition())));
     }
 
-    /** The newer of what a node's log and its copy have of that cluster; empty if neither has anything. */
+    /** The newer of the cluster's definitions in a node's log and in its saved copy; empty if neither has any. */
     public static Optional<SavedDefinitions> newest(
             UUID clusterId, NodeId self, Optional<Applied> log, Optional<SavedDefinitions> copy) {
         return Stream.concat(
@@ -119,13 +119,13 @@ public record SavedDefinitions(
                 .max(Comparator.comparingLong(SavedDefinitions::logIndex));
     }
 
-    /** For a node that knows nothing of its cluster. */
+    /** Empty definitions, for a node that knows nothing about its cluster. */
     public static SavedDefinitions none(UUID clusterId) {
         return new SavedDefinitions(
                 clusterId, 0, 1, 0, List.of(), 0, List.of(), Optional.empty(), false, Optional.empty());
     }
 
-    /** Without what 0.3.0 cannot read, as long as the cluster may go back to that release. */
+    /** Omits the fields that 0.3.0 cannot read, as long as the cluster can be downgraded to that release. */
     public SavedDefinitions forItsLevel() {
         if (level >= FeatureLevel.FOURTH.value()) {
             return this;
@@ -136,7 +136,7 @@ public record SavedDefinitions(
         return with(logIndex, withoutIds, Optional.empty());
     }
 
-    /** Whether this has nothing that is worth replacing {@code other} on disk for. */
+    /** Whether this is so similar to {@code other} that the copy on disk need not be rewritten. */
     public boolean hasSameContent(SavedDefinitions other) {
         return other.equals(with(other.logIndex, members, other.lastNumber))
                 && lastNumber.orElse(0L) - other.lastNumber.orElse(0L) < NUMBER_LAG;
@@ -147,7 +147,7 @@ public record SavedDefinitions(
                 clusterId, index, level, keptEven, vips, voterSetVersion, known, labels, drained, number);
     }
 
-    /** Equal on two nodes that have the same definitions, also with different releases. */
+    /** A digest that is equal on nodes with the same definitions, even across releases. */
     public long digest() {
         long digest = 0;
         for (Vip vip : vips) {
@@ -156,7 +156,7 @@ public record SavedDefinitions(
         return digest;
     }
 
-    /** The name of the member at that address; failing that, the address. */
+    /** The name of the member at that address, or the address itself if the member is unknown. */
     public String nameOf(ClusterAddress address) {
         return members.stream()
                 .filter(member -> member.address.equals(address))

@@ -8,9 +8,10 @@ import java.time.Duration;
 /**
  * Schedules this node's lease renewals: one per renew interval, with two exceptions.
  *
- * <p>If all voters answered a renewal promptly, the next one follows after 1.4 intervals, which saves an idle node a third of its
- * work. After a missing or late answer the delay is one interval again, so a lease still survives the same number of consecutive
- * lost renewals. 1.4 intervals are less than half of Raft's election timeout, so renewals still replace Raft's heartbeats.
+ * <p>If all voters answered a renewal promptly, the next one follows after 1.4 intervals, which saves an idle node about a third
+ * of its work. After a missing or late answer the delay is one interval again, so a lease still survives the same number of
+ * consecutive lost renewals. 1.4 intervals are less than half of Raft's election timeout, so renewals still replace Raft's
+ * heartbeats.
  *
  * <p>A node also renews right after the leader does, so that agents wake up once for both renewals.
  */
@@ -29,9 +30,7 @@ public final class RenewalPace {
     /** Sends a renewal. */
     @FunctionalInterface
     public interface Renewal {
-        /**
-         * @param calm whether the leader has just renewed, on time, and the last renewal was answered promptly
-         */
+        /** @param calm whether the leader has just renewed, on time, and the last renewal was answered promptly */
         void send(boolean calm);
     }
 

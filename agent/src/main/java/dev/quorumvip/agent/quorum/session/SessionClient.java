@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * After the session was lost: open the next one. It is lost when
  *     - a voter reports that the log expired it, or
  *     - so many voters closed it that no majority can renew it, or
- *     - one voter closed it, and the others have had no majority for long.
+ *     - one voter closed it, and the others have had no majority for a while.
  * After the log refused the first session of this process because it knows a newer one: stop. The data directory was
  *     restored from a backup, and must not be used any more.
  * After the node was removed from the cluster: stop.

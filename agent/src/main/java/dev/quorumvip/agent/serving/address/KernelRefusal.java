@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.serving.address;
 
-/** An exception with which the kernel has refused a request. */
+/** An exception that reports the kernel's rejection of a request. */
 public interface KernelRefusal {
     int errno();
 }

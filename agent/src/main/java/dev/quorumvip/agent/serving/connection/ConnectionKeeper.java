@@ -131,9 +131,7 @@ public final class ConnectionKeeper {
         this.busyNanos = loop.now();
     }
 
-    /**
-     * @param before the addresses that the agent's previous run held when it ended
-     */
+    /** @param before the addresses that the agent's previous run held when it ended */
     public void start(Collection<ServedAddress> before) {
         own.holds(List.of(), loop.now());
         recordLeftovers(before);

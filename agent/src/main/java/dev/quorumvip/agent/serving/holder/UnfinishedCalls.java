@@ -6,20 +6,20 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The grants whose addresses are being added or removed right now. If such a call waits for the kernel, grants that are not
- * served yet can be abandoned meanwhile. The work that waited must then not serve them.
+ * The grants whose addresses are being added or removed right now. While such a call is blocked in the kernel, grants that are
+ * not served yet can be abandoned. The blocked task must then not serve them.
  */
 final class UnfinishedCalls {
     private final Set<GrantNumber> adding = new HashSet<>();
     private final Set<GrantNumber> removing = new HashSet<>();
     private final Set<GrantNumber> abandoned = new HashSet<>();
 
-    /** Their gates are open, and their addresses may appear at any moment. */
+    /** Marks bindings as being added. Their gates are open, and their addresses may appear at any moment. */
     void adding(Collection<Binding> some) {
         some.forEach(binding -> adding.add(binding.grant()));
     }
 
-    /** They may be served until the call has returned. */
+    /** Marks bindings as being removed. They may still be served until the call returns. */
     void removing(Collection<Binding> some) {
         finished(some);
         some.forEach(binding -> removing.add(binding.grant()));
@@ -48,7 +48,7 @@ final class UnfinishedCalls {
         return abandoned.contains(grant);
     }
 
-    /** Call it when the work that waited has ended. Later work knows that these grants were released. */
+    /** Call when the blocked task has finished. Later tasks know that these grants were released. */
     void forgetAbandoned() {
         abandoned.clear();
     }

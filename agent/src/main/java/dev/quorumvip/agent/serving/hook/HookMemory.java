@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps what the {@code BACKUP} call at the next start needs to undo earlier work. The cluster may be unreachable then, or the
- * virtual IP deleted. Any thread may call it.
+ * Stores the values that the {@code BACKUP} call at the next start needs to undo earlier work. The cluster may be unreachable
+ * then, or the virtual IP deleted. Thread-safe.
  */
 public interface HookMemory {
     /** The {@code BACKUP} call with the stored values; empty if there are none. */

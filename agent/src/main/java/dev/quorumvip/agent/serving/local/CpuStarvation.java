@@ -5,7 +5,7 @@ import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import java.time.Duration;
 
-/** Tells a lease that expired because the agent got no CPU from one that the voters did not confirm. For the loop's thread. */
+/** Distinguishes a lease that expired from CPU starvation from one that the voters did not confirm. Must be used on the loop. */
 final class CpuStarvation {
 
     /** Long enough for a user to see it after an alert. */
@@ -33,7 +33,9 @@ final class CpuStarvation {
         waitedBefore = clock.cpuWaitNanos();
     }
 
-    /** Withdraws an old finding, unless the loop has waited for a third of the time since. Call it also without a lease. */
+    /**
+     * Clears an old finding, unless the loop has spent a third of the time since waiting for a CPU. Call even without a lease.
+     */
     void tick() {
         if (reported && clock.nanos() - starvedAt >= REPORTED_FOR.toNanos()) {
             if (clock.cpuWaitNanos() - waitedAtReport >= REPORTED_FOR.toNanos() / 3) {
@@ -44,7 +46,7 @@ final class CpuStarvation {
         }
     }
 
-    /** The lease has expired. Returns whether the loop has waited for a CPU for much of the time since the last round. */
+    /** Handles an expired lease. Returns whether the loop has waited for a CPU for much of the time since the last round. */
     boolean expired() {
         if (clock.cpuWaitNanos() - waitedBefore < limit) {
             clear();

@@ -12,12 +12,12 @@ import java.util.Optional;
  * Takes a VIP out of service at the end of its lease, even if the agent is dead or stopped.
  *
  * @param gates the packet filter in the kernel, which knows the lease's deadline
- * @param plan the times that the lease protocol has to keep with this fence
+ * @param plan the timing that the lease protocol must observe with this fence
  * @param gap why the packet filter is not used; empty if it is
  */
 public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) implements AutoCloseable {
 
-    /** A fence without the packet filter. Failover takes longer, and what this machine translates is not fenced. */
+    /** A fence without the packet filter. Failover takes longer, and traffic that this machine NATs is not fenced. */
     public static Fence byAddressLifetime(LeaseTiming timing, String why) {
         return new Fence(new NoKernelFence(), FencePlan.byAddressLifetime(timing), Optional.of(why));
     }

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Sorts the addresses for the fence, which exempts those of Kubernetes Services. */
+/** Classifies addresses for the fence, which exempts those of Kubernetes Services. */
 final class FenceCoverage {
 
     private FenceCoverage() {}

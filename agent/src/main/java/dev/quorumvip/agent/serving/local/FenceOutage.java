@@ -3,7 +3,7 @@ package dev.quorumvip.agent.serving.local;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import java.util.OptionalLong;
 
-/** Notices that the kernel fence is not armed, and reports a finding if that lasts. */
+/** Detects that the kernel fence is not armed, and reports a finding if that persists. */
 final class FenceOutage {
     private static final String FENCE_FINDING = "fence";
 
@@ -19,7 +19,7 @@ final class FenceOutage {
         return unarmedSince.isPresent();
     }
 
-    /** Whether no gate could be opened for so long that another node should get the VIPs. */
+    /** Whether the fence has been unarmed for so long that another node should get the VIPs. */
     boolean staysUnarmed() {
         if (parts.fence().gates().isArmed()) {
             if (unarmedSince.isPresent()) {

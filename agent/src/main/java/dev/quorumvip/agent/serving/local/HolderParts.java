@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** The parts of an agent that it needs to hold VIPs, and to report on them. */
+/** The components that an agent needs to hold VIPs and report on them. */
 public interface HolderParts extends NodeParts {
     MonotonicClock clock();
 
@@ -38,7 +38,7 @@ public interface HolderParts extends NodeParts {
 
     Announcer announcer();
 
-    /** The ways to advertise VIPs that this machine has besides layer 2. */
+    /** The advertisement methods that this machine supports besides layer 2. */
     Map<Advertise, Advertiser.Factory> advertisers();
 
     Fence fence();
@@ -57,10 +57,10 @@ public interface HolderParts extends NodeParts {
     /** Runs this node's health checks. */
     EligibilityReporter.Checks checks();
 
-    /** Runs the user's programs when this node gets or loses a VIP. */
+    /** Runs the user's hooks when this node acquires or loses a VIP. */
     HookWatch hooks();
 
-    /** Where parts report what is wrong on this machine. */
+    /** Collects the components' findings about this machine. */
     FindingBoard findings();
 
     HolderMetrics metrics();

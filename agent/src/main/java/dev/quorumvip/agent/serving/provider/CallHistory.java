@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What this node's calls have shown, across grants: whether the program works, and which addresses were last attached here.
+ * The results of this node's provider calls, across grants: whether the program works, and which addresses were last attached
+ * here.
  *
- * <p>A node cannot tell a broken program from an API that is down for all. If the API is down, the node with the addresses is
- * the only one that gets their traffic. So it keeps quiet about its failures until the others have had time to notice theirs.
- * Times are clock readings.
+ * <p>A node cannot distinguish a broken program from an API outage that affects all nodes. If the API is down, the node with the
+ * addresses is the only one that gets their traffic. That node therefore suppresses its failures until the other nodes have had
+ * time to notice theirs. Times are clock readings.
  */
 final class CallHistory {
     /** Checks that fail for a shorter time do not count. */
@@ -22,7 +23,7 @@ final class CallHistory {
 
     private final long quietNanos;
 
-    /** With the time from which this node keeps quiet about each. */
+    /** The addresses last attached here, each with the start of its suppression period. */
     private final Map<InetAddress, Long> lastHere = new HashMap<>();
 
     private boolean lastFailed;
@@ -30,13 +31,13 @@ final class CallHistory {
     private long lastFailure;
 
     CallHistory(Provider provider) {
-        // Another node's next check, and its repetition, may each run into the timeout.
+        // Another node's next check, and its retry, may each time out.
         this.quietNanos = provider.checkInterval()
                 .plus(provider.timeout().plus(BLIP).multipliedBy(3))
                 .toNanos();
     }
 
-    /** An attach or a check has ended. */
+    /** Records the result of an attach or a check. */
     void ended(ProviderCall call, Answer answer, long now) {
         if (call.action() == Action.ATTACH) {
             if (answer == Answer.YES) {
@@ -47,7 +48,7 @@ final class CallHistory {
             lastFailure = now;
             lastFailed = true;
             if (call.grant().isEmpty() && failsFor(call.ips())) {
-                call.ips().forEach(lastHere::remove); // another node may have attached them unseen
+                call.ips().forEach(lastHere::remove); // another node may have attached them unnoticed
             }
         } else {
             lastFailed = false;
@@ -57,7 +58,7 @@ final class CallHistory {
         }
     }
 
-    /** The VIP is gone from this node, or this node has no lease. The quiet time begins again. */
+    /** Restarts the suppression period, because the VIP has left this node or this node has no lease. */
     void interrupted(Collection<InetAddress> ips, long now) {
         ips.forEach(ip -> lastHere.replace(ip, now));
     }

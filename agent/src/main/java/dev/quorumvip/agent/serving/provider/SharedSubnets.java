@@ -15,14 +15,17 @@ import java.util.Set;
 
 /** Finds the provider VIPs that have addresses in the same IPv6 /64. Some providers attach a /64 only as a whole. */
 final class SharedSubnets {
-    /** The same on all nodes. A VIP that only some nodes may hold comes first, because it could not follow the others. */
+    /**
+     * An order that is the same on all nodes. A VIP that only some nodes may hold comes first, because it could not follow the
+     * others.
+     */
     private static final Comparator<VipDefinition> PRECEDENCE = Comparator.comparing((VipDefinition vip) ->
                     vip.nodes().isEmpty() && vip.nodeSelector().isEmpty())
             .thenComparing(vip -> vip.addresses().getFirst().ip().getAddress(), Arrays::compareUnsigned);
 
     private SharedSubnets() {}
 
-    /** For each VIP that is not the first in its subnets, the names of those that are. */
+    /** For each VIP that is not the first in its subnets, the names of the VIPs that are first there. */
     static Map<String, Set<String>> followed(Map<String, VipDefinition> all) {
         Map<Long, String> first = new HashMap<>();
         Map<String, Set<String>> followed = new HashMap<>();

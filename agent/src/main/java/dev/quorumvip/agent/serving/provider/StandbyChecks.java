@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * Finds out before a failover whether this node could attach a VIP. It checks the VIPs that other nodes hold in turn, one in each
- * check interval, so that the load on the provider's API does not grow with their number. Call it only on the loop's thread.
+ * Determines before a failover whether this node could attach a VIP. It checks the VIPs that other nodes hold in turn, one per
+ * check interval, so that the load on the provider's API does not grow with their number. Must be used on the loop.
  */
 final class StandbyChecks {
     /** The time to the next check after a first failure, or after a VIP has left this node. */
@@ -42,7 +42,7 @@ final class StandbyChecks {
     private final Advertiser.Listener listener;
     private final Alarm due;
 
-    /** The VIPs that this node may hold. The one that was checked longest ago comes first. */
+    /** The VIPs that this node may hold, least recently checked first. */
     private final SequencedSet<String> turns = new LinkedHashSet<>();
 
     private final Map<VipDefinition, String> names = new HashMap<>();
@@ -89,7 +89,7 @@ final class StandbyChecks {
         }
     }
 
-    /** From now on, this node holds exactly these VIPs. */
+    /** Sets the VIPs that this node holds. */
     void holds(Set<String> now) {
         if (now.equals(held)) {
             return;
@@ -106,7 +106,7 @@ final class StandbyChecks {
         }
     }
 
-    /** Why this node should not get the VIP, or must not have it without another one. */
+    /** Why this node should not get the VIP, or must not hold it without another VIP. */
     Optional<InabilityReason> inability(VipDefinition vip) {
         Set<String> leaders = followed.getOrDefault(names.getOrDefault(vip, ""), Set.of());
         if (!leaders.isEmpty() && !askedAboutSubnets) {

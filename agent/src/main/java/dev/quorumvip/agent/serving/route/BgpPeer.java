@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public record BgpPeer(InetAddress ip, Optional<String> link) {
     private static final InetAddress UNNUMBERED = InetAddress.ofLiteral("fe80::");
 
-    /** The names that both daemons read without escapes. */
+    /** The interface names that both routing daemons accept without escaping. */
     private static final Pattern LINK = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}");
 
     /** @throws IllegalArgumentException with the reason */
@@ -40,7 +40,7 @@ public record BgpPeer(InetAddress ip, Optional<String> link) {
         return peer;
     }
 
-    /** Such a session carries the routes of both address families (RFC 8950). */
+    /** Whether the address is link-local. Such a session carries the routes of both address families (RFC 8950). */
     public boolean isLinkLocal() {
         return ip instanceof Inet6Address && ip.isLinkLocalAddress();
     }
@@ -55,7 +55,7 @@ public record BgpPeer(InetAddress ip, Optional<String> link) {
                 && (link.isEmpty() || link.equals(connected.link));
     }
 
-    /** Whether a session with it is meant for addresses of this family. */
+    /** Whether a session with this router carries routes for the address family of {@code vip}. */
     boolean carries(InetAddress vip) {
         return isLinkLocal() || ip.getClass() == vip.getClass();
     }

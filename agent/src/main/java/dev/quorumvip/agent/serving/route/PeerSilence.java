@@ -5,16 +5,16 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Measures how long the peer of one session has failed to answer. A session over a dead link stays established until its hold time
- * ends, but the peer no longer acknowledges the daemon's keepalives.
+ * Measures how long the peer of one session has failed to answer. A session over a dead link stays established until its hold
+ * time expires, but the peer no longer acknowledges the daemon's keepalives.
  *
- * <p>Where the daemon sends keepalives less often than every second, pings fill the pauses. An unanswered ping counts only if the
+ * <p>Where the daemon sends keepalives less often than every second, pings fill the gaps. An unanswered ping counts only if the
  * peer has answered pings before, and only until it acknowledges data again. Times are clock readings.
  */
 public final class PeerSilence {
     private static final Duration PING_AFTER = Duration.ofMillis(1_200);
 
-    /** For a peer that does not answer pings. Each attempt delays the checks of other sessions. */
+    /** The retry interval for a peer that does not answer pings. Each attempt delays the checks of other sessions. */
     private static final Duration PING_AGAIN = Duration.ofSeconds(30);
 
     private long acknowledged;
@@ -28,10 +28,10 @@ public final class PeerSilence {
     }
 
     /**
-     * Takes the state of the session's TCP connection, and pings the peer if that is due.
+     * Records the state of the session's TCP connection, and pings the peer if that is due.
      *
-     * @param bytesAcknowledged since the connection began
-     * @param outstanding whether more data waits for an acknowledgment
+     * @param bytesAcknowledged the total since the connection was opened
+     * @param outstanding whether there is unacknowledged data
      * @param ping returns whether the peer has answered
      */
     public void observe(long now, long bytesAcknowledged, boolean outstanding, BooleanSupplier ping) {
@@ -55,7 +55,7 @@ public final class PeerSilence {
         }
     }
 
-    /** Zero if no answer is awaited. */
+    /** How long the peer has been silent; zero if no answer is pending. */
     public Duration at(long now) {
         return Duration.ofNanos(now - waitingSince.orElse(now));
     }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds out which routers redirect this machine's neighbours to it. */
+/** Detects which routers send ICMP redirects that point this machine's neighbours to it. */
 @FunctionalInterface
 public interface RedirectProbe {
     /**
-     * Sends packets to held addresses by way of the routers, without blocking. Subnets without other machines are left out.
+     * Sends packets to held addresses via the routers, without blocking. Subnets without other machines are skipped.
      *
      * @return the source addresses of the ICMP redirects that came back
      */

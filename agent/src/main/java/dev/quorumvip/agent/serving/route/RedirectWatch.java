@@ -21,15 +21,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports routers that redirect clients in this machine's subnet to it. Such a client keeps sending to this machine for minutes
- * after a move, and no other machine can correct that. Call it only on the loop's thread.
+ * after a move, and no other machine can correct that. Must be used on the loop.
  */
 final class RedirectWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RedirectWatch.class);
 
-    /** The routers have the new routes by then. */
+    /** The delay before the first probe, so that the routers have the new routes. */
     private static final Duration FIRST = Duration.ofSeconds(2);
 
-    /** Linux stops redirecting a sender that ignores it, unless that pauses for 20 s (net.ipv4.route.redirect_silence). */
+    /**
+     * Linux stops redirecting a sender that ignores redirects, unless the sender pauses for 20 s
+     * (net.ipv4.route.redirect_silence).
+     */
     private static final Duration AGAIN = Duration.ofSeconds(30);
 
     private static final String FINDING = "redirects";

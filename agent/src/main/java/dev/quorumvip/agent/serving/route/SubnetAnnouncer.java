@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces routed addresses that lie in one of this machine's subnets by ARP and neighbour discovery too. The neighbours there
- * ask no router, and would keep the former holder's MAC address.
+ * Also announces routed addresses by ARP and neighbour discovery if they are in one of this machine's subnets. Neighbours in that
+ * subnet bypass the router, and would keep the former holder's MAC address.
  *
- * <p>It reads the machine's addresses in {@link #tick}, so once for many VIPs, and after their routes were added.
+ * <p>The machine's addresses are read in {@link #tick}: once for many VIPs, and after their routes have been added.
  */
 final class SubnetAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(SubnetAnnouncer.class);

@@ -60,7 +60,7 @@ public enum FindingCode {
         this.severity = severity;
     }
 
-    /** Whether the finding has this code. A newer agent's finding may have none of them. */
+    /** Whether the finding has this code. A newer agent's finding may have an unknown code. */
     public boolean matches(Finding finding) {
         return finding.code().equals(name());
     }

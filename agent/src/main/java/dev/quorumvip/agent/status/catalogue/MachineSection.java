@@ -175,7 +175,7 @@ final class MachineSection {
         return FindingCode.RELOAD_FAILED.of("the configuration was not reloaded: " + reason, advice);
     }
 
-    /** Without the program's output, which clients that may only read must not see. */
+    /** Omits the program's output, which read-only clients must not see. */
     private static Finding providerFails(String vip, boolean served) {
         String advice = "look for 'the provider program failed' in the agent's log on the machine that holds the VIP";
         return served

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What to say of a silent member whose agent runs. */
+/** Messages about a silent member whose agent is running. */
 public final class PeerText {
     private PeerText() {}
 
-    /** It follows "its agent". */
+    /** The text that follows "its agent". */
     static String predicate(PeerState state) {
         return switch (state) {
             case MEMBER -> "runs, but does not renew its lease here";

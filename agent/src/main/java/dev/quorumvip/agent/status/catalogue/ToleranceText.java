@@ -3,7 +3,7 @@ package dev.quorumvip.agent.status.catalogue;
 import dev.quorumvip.agent.quorum.membership.Tolerance;
 import dev.quorumvip.api.FailureTolerance;
 
-/** Why a cluster survives no failure, and what to do about it. */
+/** Why a cluster tolerates no failure, and what to do about it. */
 public final class ToleranceText {
     private ToleranceText() {}
 

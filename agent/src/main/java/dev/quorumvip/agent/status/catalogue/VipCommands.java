@@ -2,7 +2,7 @@ package dev.quorumvip.agent.status.catalogue;
 
 import java.util.List;
 
-/** How to change these VIPs. The cluster refuses a command that changes a definition with an owner. */
+/** The commands that change these VIPs. The cluster refuses a command that changes a definition with an owner. */
 record VipCommands(List<String> vips, boolean owned) {
     private static final String THROUGH_OWNER = "through the virtual IP's owner, such as its VirtualIP resource";
 
@@ -10,7 +10,7 @@ record VipCommands(List<String> vips, boolean owned) {
         return owned ? "remove 'paused' " + THROUGH_OWNER : "run " + command("resume", "");
     }
 
-    /** It follows a verb such as "change". */
+    /** The text that follows a verb such as "change". */
     String byEditing() {
         return owned ? THROUGH_OWNER : "with " + command("edit", "");
     }

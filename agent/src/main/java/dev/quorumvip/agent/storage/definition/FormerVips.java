@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Saves the VIP definitions of a node before it is given up, because no other machine may have them. */
+/** Saves the VIP definitions of a node before it is abandoned, because they may exist on no other machine. */
 public final class FormerVips {
     private static final String HEADER = """
             # The virtual IPs of cluster %s, as node %s last knew them.
@@ -22,7 +22,8 @@ public final class FormerVips {
     private FormerVips() {}
 
     /**
-     * Writes them into the data directory as a file for {@code quorumvip apply}. The caller holds the directory's lock.
+     * Writes the definitions into the data directory as a file for {@code quorumvip apply}. The caller must hold the directory's
+     * lock.
      *
      * @return empty if there are no VIPs
      */

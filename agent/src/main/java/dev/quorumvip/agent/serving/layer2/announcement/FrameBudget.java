@@ -7,38 +7,38 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Decides when frames may be sent on one interface. Switches that inspect ARP disable a port that sends too many.
+ * Rate-limits frames on one interface. Switches with ARP inspection disable a port that sends too many.
  *
  * <p>An idle cluster causes at most {@value #LOWEST_LIMIT} frames a second on a port: three presence frames, one refresh of two
- * frames, one question of an observer, and the kernel's replies to two observers. With a limit, all frames together stay within
- * it, and those of a lower rank wait while one of a higher rank does. Times are clock readings.
+ * frames, one observer request, and the kernel's replies to two observers. With a limit, all frames together stay within it, and
+ * lower-ranked frames wait while a higher-ranked frame is waiting. Times are clock readings.
  */
 public final class FrameBudget {
     public static final int NO_LIMIT = 0;
     public static final int LOWEST_LIMIT = 8;
 
-    /** A second, and some more because frames are delayed by different times on their way. */
+    /** One second, plus a margin for jitter in transit. */
     private static final long WINDOW = Duration.ofMillis(1_100).toNanos();
 
     /** The kernel's replies to observers, which the agent cannot delay. */
     private static final int REPLIES = 2;
 
-    /** Kept free where presence frames are sent, or the other agents would take this one for cut off. */
+    /** Reserved where presence frames are sent. Otherwise the other agents would consider this node cut off. */
     private static final int PRESENCES = 3;
 
-    /** A refused sender asks again within this time, or needs no frame any more. */
+    /** A refused sender retries within this time, unless it no longer needs to send. */
     private static final long WAITS = Duration.ofMillis(250).toNanos();
 
     static final long ASK_AGAIN = Duration.ofMillis(50).toNanos();
 
-    /** The highest comes first. */
+    /** Frame priorities, highest first. */
     enum Rank {
         PRESENCE,
         /** The first announcement of an address. */
         FIRST,
         QUESTION,
         REPETITION,
-        /** At most one is sent in a second, also without a limit. */
+        /** Limited to one a second, even without a rate limit. */
         REFRESH
     }
 
@@ -54,7 +54,7 @@ public final class FrameBudget {
         this.limit = limit;
     }
 
-    /** 0 if so many frames may be sent now. Otherwise the nanoseconds after which to ask again. */
+    /** Returns 0 if this many frames may be sent now, or else the nanoseconds after which to retry. */
     long waitNanos(Rank rank, int frames, long now) {
         if (rank == Rank.REFRESH && isWithin(sentAt, rank, WINDOW, now)) {
             return sentAt.getOrDefault(rank, now) + WINDOW - now;
