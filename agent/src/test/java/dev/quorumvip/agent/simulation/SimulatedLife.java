@@ -31,7 +31,6 @@ import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
@@ -165,7 +164,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                         machine.labels(),
                         voters,
                         DOWNGRADE_WINDOW,
-                        FrameBudget.NO_LIMIT));
+                        world.segment.rateLimit));
         assembly = made;
         answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
         return made;

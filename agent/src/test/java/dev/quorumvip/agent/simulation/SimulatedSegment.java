@@ -1,10 +1,12 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * The switch between the VIPs' interfaces and their clients. It carries frames only once it is {@linkplain #separate separate}
@@ -17,6 +19,10 @@ final class SimulatedSegment {
     private final VirtualTime time;
     private final Set<SimulatedMachine> deadPorts = new HashSet<>();
     private boolean separate;
+    private BiConsumer<SimulatedMachine, byte[]> monitor = (from, frame) -> {};
+
+    /** The {@code arp-rate-limit} of agents that start from now on. */
+    int rateLimit = FrameBudget.NO_LIMIT;
 
     SimulatedSegment(List<SimulatedMachine> machines, VirtualTime time) {
         this.machines = machines;
@@ -45,7 +51,13 @@ final class SimulatedSegment {
         return machines.stream().anyMatch(machine -> machine.kernel.serves(ip) && !deadPorts.contains(machine));
     }
 
+    /** Passes every frame that an agent sends to {@code monitor}. */
+    void mirrorTo(BiConsumer<SimulatedMachine, byte[]> monitor) {
+        this.monitor = monitor;
+    }
+
     void broadcast(SimulatedMachine from, byte[] frame) {
+        monitor.accept(from, frame);
         if (separate && !deadPorts.contains(from)) {
             time.after(
                     LATENCY,
