@@ -134,7 +134,8 @@ public final class ScaleBench extends BenchProgram {
                 command + (against == null ? "" : " --against release"),
                 MachineFacts.here(),
                 List.of(),
-                new ScaleTable(measured) + (ofRelease.isEmpty() ? "" : "\nThe previous release:\n\n" + new ScaleTable(ofRelease)),
+                new ScaleTable(measured)
+                        + (ofRelease.isEmpty() ? "" : "\nThe previous release:\n\n" + new ScaleTable(ofRelease)),
                 "Times from a kill are to the next 100 ms.",
                 List.of());
         Files.writeString(place.resolve("scale.md"), text);

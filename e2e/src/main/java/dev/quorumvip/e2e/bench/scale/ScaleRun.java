@@ -39,7 +39,8 @@ final class ScaleRun {
      * @param kills of nodes that do not lead; with any, the leader is killed once as well
      * @param launcher of another release, or null for this checkout's
      */
-    ScaleRun(int nodes, QuorumVipContender profile, Duration idle, int kills, @Nullable Path launcher, PrintStream out) {
+    ScaleRun(
+            int nodes, QuorumVipContender profile, Duration idle, int kills, @Nullable Path launcher, PrintStream out) {
         this.launcher = launcher;
         this.nodes = nodes;
         this.profile = profile;
