@@ -113,7 +113,7 @@ mend_delete_holder_pod() { :; }
 # shellcheck disable=SC2016
 kill_java() {
     on_node "$1" bash -c 'for p in /proc/[0-9]*; do
-        if [[ $(tr "\0" " " < "$p/cmdline" 2> /dev/null) == "/opt/quorumvip/jre/bin/java "*"@/opt/quorumvip/etc/$0.jvm"* ]]; then kill -KILL "${p##*/}"; fi; done' "$2"
+        if [[ $(tr "\0" " " 2> /dev/null < "$p/cmdline") == "/opt/quorumvip/jre/bin/java "*"@/opt/quorumvip/etc/$0.jvm"* ]]; then kill -KILL "${p##*/}"; fi; done' "$2"
 }
 
 kill_holder_agent() {
