@@ -42,7 +42,7 @@ public record AgentData(Path path) {
     void record(Origin origin) throws IOException {
         if (!origin().equals(Optional.of(origin))) {
             giveToAgent();
-            WholeFile.write(path.resolve(ORIGIN), origin.cluster() + "\n" + origin.stamp() + "\n", "r--r--r--");
+            AtomicFile.write(path.resolve(ORIGIN), origin.cluster() + "\n" + origin.stamp() + "\n", "r--r--r--");
         }
     }
 

@@ -8,8 +8,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Replaces a file, so that neither a reader nor a crash finds half of it. */
-final class WholeFile {
-    private WholeFile() {}
+final class AtomicFile {
+    private AtomicFile() {}
 
     static void write(Path file, String text, String mode) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
