@@ -74,7 +74,7 @@
     <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is left out of a quick run,
          and "size" runs only when all tests do. -->
     <it.groups>any() | none()</it.groups>
-    <it.excludedGroups>thorough | kubernetes</it.excludedGroups>
+    <it.excludedGroups>thorough | kubernetes | size</it.excludedGroups>
   </properties>
 
   <dependencyManagement>
