@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -18,29 +17,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 /** {@code bin/simulate --administrator} runs more storms, by the properties {@code simulation.seeds}, {@code .from}, {@code .seed} and {@code .jobs}. */
+@ExtendWith(NoLogging.class)
 class AdministratorStormTest {
     private static final int FEW_STORMS = 20;
     private static final int STORMS_TO_FIND_OUT = 500;
-    private static final List<Logger> LOGGERS = List.of(
-            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
-
-    @BeforeAll
-    static void beQuiet() {
-        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOGGERS.forEach(logger -> logger.setLevel(null));
-    }
 
     @Test
     void aMajorityIsEnoughAndAdviceWorks() throws InterruptedException {

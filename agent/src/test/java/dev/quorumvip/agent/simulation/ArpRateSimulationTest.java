@@ -2,12 +2,11 @@ package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,15 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Counts the frames on each member's port, as a switch that inspects ARP does. */
+@ExtendWith(NoLogging.class)
 class ArpRateSimulationTest {
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** A real kernel also answers two observers a second. The simulated kernel does not. */
@@ -33,16 +30,6 @@ class ArpRateSimulationTest {
     private final CalmCluster cluster = new CalmCluster(3, FailoverProfile.BALANCED, Optional::of);
     private final Map<SimulatedMachine, Deque<Long>> lastSecond = new HashMap<>();
     private int peak;
-
-    @BeforeAll
-    static void beQuiet() {
-        LOG.setLevel(Level.OFF);
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOG.setLevel(null);
-    }
 
     @ParameterizedTest(name = "{0} VIPs")
     @ValueSource(ints = {1, 30, 100})

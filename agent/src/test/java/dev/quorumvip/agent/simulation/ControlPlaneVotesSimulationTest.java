@@ -2,8 +2,6 @@ package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
@@ -11,6 +9,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.membership.MembershipController;
+import dev.quorumvip.agent.testkit.NoLogging;
 import dev.quorumvip.api.ControlPlaneVip;
 import dev.quorumvip.api.MemberLabels;
 import java.time.Duration;
@@ -21,29 +20,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Any majority of a control plane's machines serves. They are machines 0 to 2; the others are workers, which need the VIP. */
+@ExtendWith(NoLogging.class)
 class ControlPlaneVotesSimulationTest {
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
     private static final int[] CONTROL_PLANE = {0, 1, 2};
     private static final VipAddress API_SERVER = VipAddress.parse("10.0.0.201/24");
     private static final Duration LONG_REBOOT = MembershipController.LOST_AFTER.multipliedBy(2);
-
-    @BeforeAll
-    static void beQuiet() {
-        LOG.setLevel(Level.OFF);
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOG.setLevel(null);
-    }
 
     @ParameterizedTest(name = "machine {0} stays off")
     @ValueSource(ints = {0, 1, 2})

@@ -2,34 +2,19 @@ package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.simulation.LargeCluster.Figures;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Asserts counts and virtual times. {@code bin/simulate --members} runs it with other sizes, and shows CPU times too. */
+@ExtendWith(NoLogging.class)
 class LargeClusterSimulationTest {
-    private static final List<Logger> LOGGERS = List.of(
-            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
-
     /** Smaller clusters have few spares or none, and so less work for each member. */
     private static final int WITH_SPARES = 30;
-
-    @BeforeAll
-    static void beQuiet() {
-        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOGGERS.forEach(logger -> logger.setLevel(null));
-    }
 
     @Test
     void aVotersWorkGrowsLinearlyAndAFailoverTakesNoLonger() {

@@ -2,14 +2,13 @@ package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -17,17 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** The placement of VIPs that a provider attaches, with the default durations. */
+@ExtendWith(NoLogging.class)
 class ProviderSimulationTest {
-    private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
     private static final InetAddress WEB = InetAddress.ofLiteral("203.0.113.5");
     private static final InetAddress FIRST = InetAddress.ofLiteral("2001:db8:ff:1::5");
     private static final InetAddress SECOND = InetAddress.ofLiteral("2001:db8:ff:1::6");
@@ -39,16 +36,6 @@ class ProviderSimulationTest {
     ProviderSimulationTest() {
         cluster.form(3);
         pass(5);
-    }
-
-    @BeforeAll
-    static void beQuiet() {
-        LOGGER.setLevel(Level.OFF);
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOGGER.setLevel(null);
     }
 
     @ParameterizedTest(name = "down for {0} s, cut for {1} s, all machines: {2}")

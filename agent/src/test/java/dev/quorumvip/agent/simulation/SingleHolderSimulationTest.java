@@ -3,43 +3,27 @@ package dev.quorumvip.agent.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.time.Duration;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 /**
  * Random storms. {@code bin/simulate} runs more of them, longer ones, or one again, by the system properties
  * {@code simulation.seeds}, {@code simulation.from}, {@code simulation.seed}, {@code simulation.seconds} and
  * {@code simulation.jobs}. {@code bin/test --all} sets {@code simulation.everything}.
  */
+@ExtendWith(NoLogging.class)
 class SingleHolderSimulationTest {
     private static final Duration STORM = Duration.ofSeconds(90);
     private static final int STORMS_TO_FIND_OUT = 1_500;
     private static final int FEW_STORMS = 10;
     private static final int STORMS_AT_LEAST = 60;
     private static final int STORMS_WITH_EVERYTHING = 400;
-    private static final Logger AGENT = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
-    private static final Logger METRICS = (Logger) LoggerFactory.getLogger("io.micrometer");
-
-    @BeforeAll
-    static void beQuiet() {
-        AGENT.setLevel(Level.OFF);
-        METRICS.setLevel(Level.OFF);
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        AGENT.setLevel(null);
-        METRICS.setLevel(null);
-    }
 
     @Test
     void noAddressIsEverOnTwoMachinesAndAllAreServedOnceTheStormIsOver() throws InterruptedException {

@@ -3,8 +3,6 @@ package dev.quorumvip.agent.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -17,6 +15,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.nodes.ReportKind;
+import dev.quorumvip.agent.testkit.NoLogging;
 import dev.quorumvip.api.InabilityStatus;
 import java.time.Duration;
 import java.util.List;
@@ -24,30 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 /** The status is true, and the placement acts on what it shows. The system property {@code simulation.trials} runs more seeds. */
+@ExtendWith(NoLogging.class)
 class StatusSimulationTest {
-    private static final List<Logger> LOGGERS = List.of(
-            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
-
     private static final Duration A_WHILE = Duration.ofSeconds(8);
-
-    @BeforeAll
-    static void beQuiet() {
-        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOGGERS.forEach(logger -> logger.setLevel(null));
-    }
 
     @Test
     void theStatusIsTrueAfterLastingFaults() {

@@ -3,32 +3,27 @@ package dev.quorumvip.agent.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.testkit.NoLogging;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** The cluster goes on serving through planned work, and through the loss of one machine at any step of it. */
+@ExtendWith(NoLogging.class)
 class VoterChangesSimulationTest {
-    private static final List<Logger> LOGGERS = List.of(
-            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
-
     /** By then all replicas have applied an entry. */
     private static final Duration APPLIED = Duration.ofMillis(40);
 
@@ -70,16 +65,6 @@ class VoterChangesSimulationTest {
                 case SHRINKING_TO_THREE, SHRINKING_TO_ONE -> cluster.remove(0);
             }
         }
-    }
-
-    @BeforeAll
-    static void beQuiet() {
-        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        LOGGERS.forEach(logger -> logger.setLevel(null));
     }
 
     @ParameterizedTest

@@ -2,8 +2,6 @@ package dev.quorumvip.agent.serving.holder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
@@ -22,6 +20,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.ArpPacket;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
+import dev.quorumvip.agent.testkit.NoLogging;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -30,21 +29,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A thousand VIPs on a real kernel. {@link ManyVipsTest} counts the calls that this takes, and {@code bin/bench} times it. */
 @Timeout(120)
+@ExtendWith(NoLogging.class)
 class HolderAtScaleTest {
     private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(30), Duration.ofSeconds(6));
     private static final int MANY = 1_000;
-
-    private static final Logger HOLDER = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent.holder");
 
     private VethPair net;
     private RtnlAddressTable addresses;
@@ -55,16 +51,6 @@ class HolderAtScaleTest {
     private FramePort far;
     private final Set<InetAddress> heard = ConcurrentHashMap.newKeySet();
     private final SessionLease lease = HolderBench.lease(1, TIMING.leaseDuration());
-
-    @BeforeAll
-    static void beQuiet() {
-        HOLDER.setLevel(Level.WARN);
-    }
-
-    @AfterAll
-    static void speakAgain() {
-        HOLDER.setLevel(null);
-    }
 
     @BeforeEach
     void open() throws Exception {
