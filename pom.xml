@@ -25,7 +25,9 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- Not "release": see the profile no-warnings. Builds with and without checks must give the same jars. -->
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- What "quorumvip" prints as its version. The scripts in bin/ add the commit. -->
@@ -455,9 +457,15 @@
       <properties>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <maven.compiler.forceLegacyJavacApi>true</maven.compiler.forceLegacyJavacApi>
-        <maven.compiler.release/>
-        <maven.compiler.source>25</maven.compiler.source>
-        <maven.compiler.target>25</maven.compiler.target>
+      </properties>
+    </profile>
+    <profile>
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.release>25</maven.compiler.release>
       </properties>
     </profile>
     <!-- What bin/test has with its option "all". -->
