@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,10 @@ final class FenceWatch implements AutoCloseable {
     /** The tables are compared this often even if no other program seems to have changed the ruleset. */
     private static final int ROUNDS_PER_COMPARISON = 5;
 
-    /** Connections survive the loss of a VIP that returns within this many rounds. */
+    /**
+     * A removed VIP's conntrack entries stay for this many rounds. Its connections survive if it returns meanwhile. Otherwise
+     * another thread needs the entries to reset them.
+     */
     private static final int ROUNDS_UNTIL_GONE = 3;
 
     /** How long the previous run's addresses stay fenced after the node has caught up, so that the definitions can arrive. */
@@ -57,8 +60,7 @@ final class FenceWatch implements AutoCloseable {
     private final NftChannel kernel;
     private final Ruleset ruleset;
     private final MachineNat nat;
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
-            task -> Thread.ofPlatform().name("fence").daemon().unstarted(task));
+    private final ScheduledExecutorService worker;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean doubted = new AtomicBoolean();
     private final AtomicLong round = new AtomicLong();
@@ -82,7 +84,9 @@ final class FenceWatch implements AutoCloseable {
     private String problem = "";
     private boolean warnedOfFlowtable;
 
-    FenceWatch(NftFence fence, String table, Ruleset ruleset) throws NetlinkException {
+    /** @param worker has one thread, and is shut down by {@link #close} */
+    FenceWatch(NftFence fence, String table, Ruleset ruleset, ScheduledExecutorService worker) throws NetlinkException {
+        this.worker = worker;
         this.fence = fence;
         this.table = table;
         this.ruleset = ruleset;
@@ -177,7 +181,7 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
-    private void round() throws NetlinkException {
+    void round() throws NetlinkException {
         long number = round.incrementAndGet();
         if (current && covered && ++roundsCurrent > ROUNDS_TO_LEARN) {
             inherited = Set.of();
@@ -288,12 +292,16 @@ final class FenceWatch implements AutoCloseable {
         Set<InetAddress> left = new HashSet<>();
         Set<InetAddress> arrived = new HashSet<>();
         due.forEach((ip, since) -> {
-            if (local.contains(ip) || round.get() - since >= ROUNDS_UNTIL_GONE) {
+            if (local.contains(ip) || !isRecent(since)) {
                 (local.contains(ip) ? arrived : left).add(ip);
                 moved.remove(ip, since);
             }
         });
         deleteConnections(left, arrived);
+    }
+
+    private boolean isRecent(@Nullable Long since) {
+        return since != null && round.get() - since < ROUNDS_UNTIL_GONE;
     }
 
     /** Stops fencing addresses that are no longer VIPs, or that belong to Services. */
@@ -304,7 +312,11 @@ final class FenceWatch implements AutoCloseable {
         for (InetAddress ip : fence.fenced()) {
             if (!isToBeFenced(ip)) {
                 services.add(ip);
-            } else if (covered && !now.vips().contains(ip) && !inherited.contains(ip) && !fence.isGuarded(ip)) {
+            } else if (covered
+                    && !now.vips().contains(ip)
+                    && !inherited.contains(ip)
+                    && !fence.isGuarded(ip)
+                    && !isRecent(moved.get(ip))) {
                 deleted.add(ip);
             }
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +121,12 @@ public final class NftFence implements KernelFence {
             Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
             NftFence fence = connect(table, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(fence.create(ipv6), table, ruleset);
+            FenceWatch watch = new FenceWatch(
+                    fence.create(ipv6),
+                    table,
+                    ruleset,
+                    Executors.newSingleThreadScheduledExecutor(
+                            Thread.ofPlatform().name("fence").daemon().factory()));
             fence.watch = watch;
             watch.start();
             return fence;
@@ -257,8 +263,8 @@ public final class NftFence implements KernelFence {
     @Override
     public synchronized void remove(Collection<InetAddress> ips) throws NetlinkException {
         shut(ips);
-        ips.forEach(guarded::remove);
         moved(ips);
+        ips.forEach(guarded::remove);
         if (!change(Verb.UNGUARD, ips)) {
             throw ignored();
         }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -160,7 +161,7 @@ public final class ClientConnections {
 
         private final AgentLoop.Signal addressesChanged;
         private final AgentLoop.Signal definitionsChanged;
-        private volatile List<ServedAddress> addresses = List.of();
+        private final AtomicReference<HeldAddresses> addresses = new AtomicReference<>(HeldAddresses.NONE);
         private volatile Collection<ClusterAddress> voters = List.of();
         private volatile long epoch;
         private boolean maySend;
@@ -215,13 +216,13 @@ public final class ClientConnections {
                     now.add(new ServedAddress(ip, grant.value(), vip.linkOf(ip).index(), advertised.contains(grant)));
                 }
             }
-            addresses = now;
+            addresses.updateAndGet(before -> before.then(now));
             addressesChanged.raise();
         }
 
         private void takeHeld() {
             takeDefinitions();
-            keeper.holds(addresses);
+            addresses.getAndUpdate(HeldAddresses::seen).states().forEach(keeper::holds);
         }
 
         @SuppressWarnings("ReferenceEquality") // each change brings a new map

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +80,43 @@ class FenceWatchTest {
         fence.cover(new Coverage(Set.of(DB), Set.of()));
         fence.coverageIsCurrent();
         awaitFenced(Set.of(DB));
+    }
+
+    @Test
+    void keepsADeletedVipsTranslatedConnectionsForTwoRoundsAndDeletesThemBeforeTheFence() throws Exception {
+        fence.close();
+        net.ipNear("address add 192.0.2.1/24 dev eth0");
+        net.ipNear("address add 192.0.2.10/32 dev eth0");
+        net.ipFar("address add 192.0.2.2/24 dev eth0");
+        net.ipNear("netns exec " + net.near()
+                + " nft add table ip t; add chain ip t c { type nat hook prerouting priority 0; };"
+                + " add rule ip t c tcp dport 80 dnat to 192.0.2.1:8080");
+        fence = net.inNear(() -> NftFence.open(TABLE, PATIENCE, System::nanoTime));
+        ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1);
+        assertThat(net.inNear(worker::prestartCoreThread)).isTrue();
+        Callable<Integer> connections =
+                () -> TrackedConnections.translated(Set.of(WEB), 10).size();
+        try (ServerSocket listener = net.inNear(() -> new ServerSocket(8080));
+                Socket _ = net.inFar(() -> new Socket(WEB, 80));
+                Socket _ = listener.accept();
+                FenceWatch watch = net.inNear(() -> new FenceWatch(fence, TABLE, new Ruleset(), worker))) {
+            Callable<Set<InetAddress>> round = () -> {
+                watch.round();
+                return tables.fencedVips();
+            };
+            watch.cover(new Coverage(Set.of(WEB), Set.of()));
+            assertThat(worker.submit(round).get()).containsExactly(WEB);
+
+            net.ipNear("address delete 192.0.2.10/32 dev eth0");
+            watch.moved(List.of(WEB));
+            watch.cover(new Coverage(Set.of(), Set.of()));
+            for (int i = 0; i < 2; i++) {
+                assertThat(worker.submit(round).get()).containsExactly(WEB);
+                assertThat(net.inNear(connections)).isOne();
+            }
+            assertThat(worker.submit(round).get()).isEmpty();
+            assertThat(net.inNear(connections)).isZero();
+        }
     }
 
     @Test
