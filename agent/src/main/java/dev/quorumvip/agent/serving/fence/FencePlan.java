@@ -75,7 +75,12 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
         return promise.toNanos() <= nanos / 2 ? Duration.ofNanos(nanos / 20 * 9) : extendKeptEvery();
     }
 
-    /** The same for a VIP that is kept without a lease. It is always a quarter, so that it stays through longer pauses. */
+    /** Whether an address's lifetime can end before a lease of this length, once no more rounds are confirmed. */
+    public boolean mayEndBefore(Duration lease) {
+        return lease.toNanos() > lifetime.toNanos() / 2;
+    }
+
+    /** The time between two extensions for a VIP that is kept without a lease. A quarter lets it stay through longer pauses. */
     public Duration extendKeptEvery() {
         return Duration.ofNanos(lifetime.toNanos() / 4);
     }

@@ -230,6 +230,15 @@ public final class AddressKeeper {
         return tooOld;
     }
 
+    /** Extends the lifetimes that are due while the lease is valid but no round is confirmed. */
+    public void outlast(SessionLease lease) {
+        if (binder.mayTouch(lease)) {
+            var unused = binder.extendLifetimes(lease);
+        } else if (lease.validAt(clock.nanos())) {
+            binder.extendStaying();
+        }
+    }
+
     /** Keeps open gates open until the lease's deadline. May be called while another method is blocked in a kernel call. */
     public void extendGates(SessionLease lease) {
         try {

@@ -270,6 +270,16 @@ record Binder(
         return true;
     }
 
+    /** Extends the lifetimes of VIPs that stay without a quorum. They need no recent round, because they allow two holders. */
+    void extendStaying() {
+        List<Binding> staying = holdings.all().stream()
+                .filter(h -> rules.staysWithoutQuorum(h.what().vip().vip()))
+                .toList();
+        if (!staying.isEmpty()) {
+            giveBackRefused(addresses.extendAll(Binding.addresses(staying), plan.lifetime()), false);
+        }
+    }
+
     private Map<AddressOnLink, IOException> extend(List<LifetimeBatch> due) {
         long now = clock.nanos();
         Map<AddressOnLink, IOException> refused = new HashMap<>();

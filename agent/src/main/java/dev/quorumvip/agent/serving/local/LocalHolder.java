@@ -34,6 +34,7 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.KernelRefusal;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
@@ -577,6 +578,11 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     /** Removes the VIPs when the lease expires. This timer is the fastest layer of the fence. */
     public void watchDeadline() {
         SessionLease lease = session.lease();
+        FencePlan plan = parts.fence().plan();
+        boolean longLease = plan.mayEndBefore(parts.timing().leaseDuration());
+        if (longLease && lease != null) {
+            keeper.outlast(lease);
+        }
         long now = parts.loop().now();
         long remaining = lease == null ? 0 : lease.remainingAt(now);
         if (remaining == 0) {
@@ -589,6 +595,9 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                 ? parts.timing().renewInterval()
                 : Duration.ofNanos(Math.max(SHORTEST_WAIT.toNanos(), ClockSlew.within(remaining)));
         deadline.after(next);
+        if (longLease) {
+            deadline.within(plan.extendKeptEvery());
+        }
     }
 
     public void observeLease() {

@@ -23,6 +23,7 @@ import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
+import dev.quorumvip.agent.serving.fence.SimulatedKernelFence;
 import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts;
 import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.testkit.LoopBench;
@@ -63,12 +64,18 @@ final class MemberBench implements AutoCloseable {
     private long toldIndex;
 
     MemberBench() {
+        this(TIMING, false);
+    }
+
+    MemberBench(LeaseTiming timing, boolean kernelFence) {
+        Fence fence = kernelFence
+                ? Fence.byKernelFence(new SimulatedKernelFence(loop.clock), timing)
+                : Fence.byAddressLifetime(timing, "a test");
         Sample.found(log);
         log.commitAtOnce();
         journal.writeAtOnce();
         links.put(SimulatedLinkTable.up(ETH0, "eth0"));
-        Host.Kernel kernel = new Host.Kernel(
-                addresses, links, new SimulatedRouteTable(ETH0), ports, Fence.byAddressLifetime(TIMING, "a test"));
+        Host.Kernel kernel = new Host.Kernel(addresses, links, new SimulatedRouteTable(ETH0), ports, fence);
         Host host = new Host(
                 A,
                 address(A),
@@ -83,7 +90,7 @@ final class MemberBench implements AutoCloseable {
                 Host.Programs.none(),
                 Optional.empty(),
                 new AgentMetrics(metrics, "test"));
-        cluster = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0")))
+        cluster = new Assembly(host, new MemberSettings(timing, DefaultInterface.named("eth0")))
                 .newMember(CLUSTER, log.state().voters().orElseThrow(), new Surroundings());
     }
 
