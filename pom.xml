@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.quorumvip</groupId>
   <artifactId>quorum-vip</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>quorum-vip</name>
   <description>A virtual IP that is on exactly one of a set of Linux machines, and never on two</description>

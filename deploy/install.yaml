@@ -16,7 +16,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   annotations:
     helm.sh/resource-policy: keep
 automountServiceAccountToken: false
@@ -2054,7 +2054,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
   # The virtual IPs: what is wanted is read, the finalizer is put on and taken off; those of Services are made and deleted.
   - apiGroups: [quorumvip.io]
@@ -2098,7 +2098,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   annotations:
     helm.sh/resource-policy: keep
 rules:
@@ -2115,7 +2115,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2134,7 +2134,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   annotations:
     helm.sh/resource-policy: keep
 roleRef:
@@ -2156,7 +2156,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
   # Where the agents are.
   - apiGroups: [""]
@@ -2198,7 +2198,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
   - apiGroups: [""]
     resources: [pods]
@@ -2219,7 +2219,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2239,7 +2239,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2259,7 +2259,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   selector:
     matchLabels:
@@ -2277,7 +2277,7 @@ spec:
         app.kubernetes.io/name: quorum-vip
         app.kubernetes.io/instance: quorum-vip
         app.kubernetes.io/component: agent
-        app.kubernetes.io/version: "0.4.0"
+        app.kubernetes.io/version: "0.5.0"
       annotations:
         kubectl.kubernetes.io/default-container: agent
     spec:
@@ -2311,7 +2311,7 @@ spec:
       initContainers:
         # The kubelet makes the directory for root, and fsGroup does not apply to one of the node's.
         - name: data-directory
-          image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
           securityContext:
@@ -2334,7 +2334,7 @@ spec:
               mountPath: /var/lib/quorumvip
       containers:
         - name: agent
-          image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
           imagePullPolicy: IfNotPresent
           args: [start]
           env:
@@ -2479,7 +2479,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 spec:
   replicas: 2
   selector:
@@ -2493,7 +2493,7 @@ spec:
         app.kubernetes.io/name: quorum-vip
         app.kubernetes.io/instance: quorum-vip
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.4.0"
+        app.kubernetes.io/version: "0.5.0"
     spec:
       serviceAccountName: quorum-vip-operator
       automountServiceAccountToken: true
@@ -2534,7 +2534,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
           imagePullPolicy: IfNotPresent
           command: [/opt/quorumvip/bin/quorumvip-operator]
           env:

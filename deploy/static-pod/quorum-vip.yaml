@@ -28,7 +28,7 @@ spec:
   initContainers:
     # Finds this machine's address, and derives the agents' secret and certificates from kubeadm's pki/sa.key.
     - name: prepare
-      image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
       imagePullPolicy: IfNotPresent
       command: [/opt/quorumvip/bin/quorumvip-operator, prepare, --data-dir, /var/lib/quorumvip, --run-dir, /run/quorumvip-control-plane]
       env:
@@ -83,7 +83,7 @@ spec:
         - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
   containers:
     - name: agent
-      image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
       imagePullPolicy: IfNotPresent
       args: [start, --config, /run/quorumvip-control-plane/quorumvip.yaml]
       env:
@@ -132,7 +132,7 @@ spec:
         - {name: tmp, mountPath: /tmp}
     # Founds or joins the cluster, and removes the members of deleted Nodes. Serving and failover do not need it.
     - name: membership
-      image: ghcr.io/quorum-vip/quorum-vip:0.4.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
       imagePullPolicy: IfNotPresent
       command: [/opt/quorumvip/bin/quorumvip-operator, membership, --data-dir, /var/lib/quorumvip, --run-dir, /run/quorumvip-control-plane]
       securityContext:

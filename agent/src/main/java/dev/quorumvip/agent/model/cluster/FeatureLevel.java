@@ -30,6 +30,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Changes may have conditions ({@code expect-vip}, {@code expect-labels}).
  *       Agents report a failing provider program, and VIPs that follow another one in their /64.
  *       Virtual IPs have an {@code ownerKind}.
+ *   <li>5: release 0.5.0.
  * </ul>
  *
  * @param value 1 or more
@@ -41,9 +42,10 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     public static final FeatureLevel SECOND = new FeatureLevel(2);
     public static final FeatureLevel THIRD = new FeatureLevel(3);
     public static final FeatureLevel FOURTH = new FeatureLevel(4);
+    public static final FeatureLevel FIFTH = new FeatureLevel(5);
 
     /** The highest level that this program can read. */
-    public static final FeatureLevel NEWEST = FOURTH;
+    public static final FeatureLevel NEWEST = FIFTH;
 
     public FeatureLevel {
         if (value < 1) {
