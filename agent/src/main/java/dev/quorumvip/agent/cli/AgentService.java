@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.ConfigEdit;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.HostPort;
@@ -9,18 +10,16 @@ import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.client.Endpoint;
+import dev.quorumvip.files.WholeFile;
+import dev.quorumvip.files.WholeFile.Access;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
-import java.security.SecureRandom;
-import java.util.Base64;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,6 @@ import java.util.function.Consumer;
 
 /** This machine's agent as a service: its files, and the service manager that runs it. */
 final class AgentService {
-    /** More than the 128 bits that a secret needs, and text without a rest. */
-    private static final int SECRET_BYTES = 24;
-
     private static final String CONFIG = "quorumvip.yaml";
     private static final String SECRET = "cluster.secret";
 
@@ -145,20 +141,28 @@ final class AgentService {
     }
 
     /** The cluster secret, if this machine has one. */
-    Optional<String> secret() {
+    Optional<ClusterSecret> secret() {
         Path file = secretFile();
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        if (!Files.isReadable(file)) {
+            throw failure(file, new AccessDeniedException(file.toString()));
+        }
         try {
-            return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
-        } catch (IOException e) {
-            throw failure(file, e);
+            return Optional.of(ClusterSecret.read(file));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailedException.usage("cluster-secret-file: " + e.getMessage());
         }
     }
 
-    /** Text that can stand on a command line as it is, and is not taken for an option there. */
-    static String newSecret() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes).replaceFirst("^-", "_");
+    /** False also if the file holds no usable secret. */
+    private boolean hasSecret(ClusterSecret secret) {
+        try {
+            return ClusterSecret.read(secretFile()).equals(secret);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** The cluster that this machine belongs to. */
@@ -192,14 +196,14 @@ final class AgentService {
      *
      * @param witness whether it gets no interface
      */
-    Undo start(String secret, boolean witness, Map<String, Object> settings) throws IOException {
+    Undo start(ClusterSecret secret, boolean witness, Map<String, Object> settings) throws IOException {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("data-dir", data().toString());
         all.put("http-access", setting(ConfigKey.HTTP_ACCESS).orElse("admins"));
         Optional<String> iface = setting(ConfigKey.IFACE).filter(name -> !name.equalsIgnoreCase("none"));
         all.put("iface", witness ? "none" : iface.orElse("auto"));
         all.putAll(settings);
-        boolean hasSecret = secret().equals(Optional.of(secret));
+        boolean hasSecret = hasSecret(secret);
         Path file = hasSecret ? secretFile() : directory.resolve(SECRET);
         all.put("cluster-secret-file", file.toString());
         Path config = directory.resolve(CONFIG);
@@ -207,13 +211,16 @@ final class AgentService {
         boolean hadSecretFile = Files.exists(file);
         try {
             Files.createDirectories(directory);
+            WholeFile.sync(directory.resolveSibling("."));
             if (file.equals(directory.resolve(SECRET))) {
                 if (hadSecretFile && !hasSecret) {
                     keepCopy(file);
                 }
-                write(
+                byte[] line = Arrays.copyOf(secret.bytes(), secret.bytes().length + 1);
+                line[line.length - 1] = '\n';
+                WholeFile.write(
                         file,
-                        secret + "\n",
+                        line,
                         draft -> draft.setOwner(directory
                                 .getFileSystem()
                                 .getUserPrincipalLookupService()
@@ -244,17 +251,9 @@ final class AgentService {
         try {
             if (Files.exists(config)) {
                 keepCopy(config);
-                PosixFileAttributes before = Files.readAttributes(config, PosixFileAttributes.class);
-                write(config, text, draft -> {
-                    draft.setOwner(before.owner());
-                    draft.setGroup(before.group());
-                    draft.setPermissions(before.permissions());
-                });
+                WholeFile.write(config, text.getBytes(StandardCharsets.UTF_8), Access.like(config));
             } else {
-                write(
-                        config,
-                        "# 'quorumvip start --help' lists all settings.\n" + text,
-                        draft -> draft.setPermissions(PosixFilePermissions.fromString("rw-r--r--")));
+                WholeFile.write(config, "# 'quorumvip start --help' lists all settings.\n" + text, "rw-r--r--");
             }
         } catch (IOException e) {
             throw failure(config, e);
@@ -267,31 +266,16 @@ final class AgentService {
     }
 
     private static void keepCopy(Path file) throws IOException {
-        Files.copy(file, copyOf(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        WholeFile.write(copyOf(file), Files.readAllBytes(file), Access.like(file));
     }
 
     private static void restore(Path file, boolean existed) throws IOException {
         if (existed) {
-            Files.move(copyOf(file), file, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(copyOf(file), file, StandardCopyOption.ATOMIC_MOVE);
         } else {
             Files.delete(file);
         }
-    }
-
-    /** Sets who may read a new file. */
-    @FunctionalInterface
-    private interface Access {
-        void grant(PosixFileAttributeView file) throws IOException;
-    }
-
-    /** Whole or not at all, and never readable by others before it is complete. */
-    private static void write(Path file, String text, Access access) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(draft);
-        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(draft, text.getBytes(StandardCharsets.UTF_8));
-        access.grant(Files.getFileAttributeView(draft, PosixFileAttributeView.class));
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        WholeFile.sync(file.resolveSibling("."));
     }
 
     private static CommandFailedException failure(Path file, IOException e) {

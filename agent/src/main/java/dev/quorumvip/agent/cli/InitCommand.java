@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -86,7 +87,7 @@ final class InitCommand extends PrintingCommand {
         if (existing.isPresent() && !service.cluster().voters().equals(List.of(own))) {
             throw existing.get().refusal();
         }
-        String secret = service.secret().orElseGet(AgentService::newSecret);
+        ClusterSecret secret = service.secret().orElseGet(JoinToken::generate);
         try (NewMember member = new NewMember(endpoint)) {
             if (existing.isEmpty()) {
                 found(member, own, secret);
@@ -98,7 +99,7 @@ final class InitCommand extends PrintingCommand {
         print("");
         print("On each other machine, install quorumvip and run:");
         print("");
-        print("    " + joining(own, secret));
+        print("    " + JoinToken.command(own, secret));
         print("");
         print("A cluster needs three machines to survive a failure. To add a "
                 + "machine that only votes, join with --witness.");
@@ -106,7 +107,8 @@ final class InitCommand extends PrintingCommand {
                 + " can take over the virtual IPs.");
     }
 
-    private void found(NewMember member, ClusterAddress own, String secret) throws AgentCallException, IOException {
+    private void found(NewMember member, ClusterAddress own, ClusterSecret secret)
+            throws AgentCallException, IOException {
         service.requireUsableConfig();
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("bind-cluster", own.toString());
@@ -149,14 +151,6 @@ final class InitCommand extends PrintingCommand {
                 .flatMap(unplaced -> unplaced.unable().stream())
                 .map(unable -> " (" + unable.reason() + ")")
                 .collect(Collectors.joining());
-    }
-
-    /** The command for another machine. */
-    static String joining(ClusterAddress member, String secret) {
-        String address = member.toString();
-        return "quorumvip join "
-                + (address.endsWith(":" + PORT) ? address.substring(0, address.lastIndexOf(':')) : address)
-                + " --token " + secret;
     }
 
     private List<VipAddress> vips() {

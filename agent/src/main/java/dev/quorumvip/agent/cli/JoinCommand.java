@@ -8,6 +8,8 @@ import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +37,17 @@ final class JoinCommand extends PrintingCommand {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            required = true,
             arity = "0..1",
             interactive = true,
             description =
                     "The cluster secret. If you give --token without a value, the command prompts for the secret.")
-    private String token = "";
+    private @Nullable String token;
+
+    @Option(
+            names = "--token-base64",
+            paramLabel = "TOKEN",
+            description = "The cluster secret in Base64, instead of --token. For a secret that is not plain text.")
+    private @Nullable String tokenBase64;
 
     @Option(
             names = "--witness",
@@ -72,9 +79,7 @@ final class JoinCommand extends PrintingCommand {
     void run() throws AgentCallException, IOException {
         ClusterAddress other = other();
         ClusterAddress own = own(other);
-        if (token.strip().length() < ClusterSecret.MIN_BYTES) {
-            throw wrongUsage("--token: the token must have at least " + ClusterSecret.MIN_BYTES + " characters");
-        }
+        ClusterSecret secret = secret();
         Endpoint endpoint = service.agent(agent);
         if (service.isMember()) {
             throw ExistingMember.of(service, endpoint).refusal();
@@ -86,7 +91,7 @@ final class JoinCommand extends PrintingCommand {
         settings.put("bind-cluster", own.toString());
         settings.put("join", List.of(other.toString()));
         print("Starting the agent at " + own + " ...");
-        AgentService.Undo undo = service.start(token.strip(), witness, settings);
+        AgentService.Undo undo = service.start(secret, witness, settings);
         try (NewMember newcomer = new NewMember(endpoint)) {
             Admission admission = new Admission(newcomer.client(), own, other);
             print("Asking to join ...");
@@ -102,6 +107,25 @@ final class JoinCommand extends PrintingCommand {
             print(SlowAgent.call(() -> Answers.members(newcomer.client())));
             tolerance.ifPresent(now -> print("\nNow " + StatusText.tolerance(now) + "."));
         }
+    }
+
+    private ClusterSecret secret() {
+        if ((token == null) == (tokenBase64 == null)) {
+            throw wrongUsage("give the cluster secret with either --token or --token-base64");
+        }
+        byte[] bytes;
+        try {
+            bytes = token != null
+                    ? token.strip().getBytes(StandardCharsets.UTF_8)
+                    : Base64.getDecoder().decode(tokenBase64);
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage("--token-base64: the token is not valid Base64");
+        }
+        if (bytes.length < ClusterSecret.MIN_BYTES || bytes.length >= ClusterSecret.MAX_BYTES) {
+            throw wrongUsage((token != null ? "--token" : "--token-base64") + ": the secret must have at least "
+                    + ClusterSecret.MIN_BYTES + " and fewer than " + ClusterSecret.MAX_BYTES + " bytes");
+        }
+        return new ClusterSecret(bytes);
     }
 
     private ClusterAddress other() {

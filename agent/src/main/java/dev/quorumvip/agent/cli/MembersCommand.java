@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MemberStatus;
@@ -19,13 +20,19 @@ final class MembersCommand extends PrintingCommand {
     static final String PATH = "/v1/members";
 
     private final Asking asking;
+    private final AgentService service;
 
     MembersCommand() {
         this(Asking.onTerminal());
     }
 
     MembersCommand(Asking asking) {
+        this(asking, AgentService.ofThisMachine());
+    }
+
+    MembersCommand(Asking asking, AgentService service) {
         this.asking = asking;
+        this.service = service;
     }
 
     @Override
@@ -44,14 +51,13 @@ final class MembersCommand extends PrintingCommand {
             description = "Print the command that adds another machine to the cluster. The output "
                     + "contains the cluster secret. Run 'members add' as root on a member.")
     void add(@Mixin ConnectionOptions connection) throws AgentCallException {
-        String secret = AgentService.ofThisMachine()
-                .secret()
-                .filter(text -> text.matches("[!-~]+"))
-                .orElseThrow(() -> new CommandFailedException(
-                        "this machine's cluster secret is missing, or is not printable ASCII without spaces. "
-                                + "Copy the secret file and the configuration file to the other machine instead"));
+        ClusterSecret secret = service.secret()
+                .orElseThrow(
+                        () -> new CommandFailedException(
+                                "this machine has no cluster secret file. "
+                                        + "Configure the other machine like this one, and set 'join:' to this machine's cluster address"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
-        print(InitCommand.joining(ClusterAddress.parse(standing.node().clusterAddress()), secret));
+        print(JoinToken.command(ClusterAddress.parse(standing.node().clusterAddress()), secret));
     }
 
     @Command(

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
-import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

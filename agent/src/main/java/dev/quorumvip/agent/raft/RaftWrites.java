@@ -2,7 +2,7 @@ package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.storage.WaitingWrite;
-import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.storage.WholeFile;
 import dev.quorumvip.agent.storage.WriteObstacle;
+import dev.quorumvip.files.WholeFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,8 +7,8 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.storage.StorageException.What;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -298,8 +298,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Writes {@link #formerVips} durably. */
     public static void saveFormerVips(Path file, String text) {
         try {
-            WholeFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
-            WholeFile.sync(file.resolveSibling("."));
+            WholeFile.write(file, text, "rw-------");
         } catch (IOException e) {
             throw StorageException.of(file, e);
         }

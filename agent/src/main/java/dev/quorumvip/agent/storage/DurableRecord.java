@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.json.WrongJsonException;
 import dev.quorumvip.agent.storage.RecordFormat.Content;
 import dev.quorumvip.agent.storage.RecordFormat.CorruptRecordException;
 import dev.quorumvip.agent.storage.StorageException.What;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

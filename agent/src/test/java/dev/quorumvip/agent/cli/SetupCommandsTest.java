@@ -2,6 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code quorumvip init} and {@code join}, before an agent that answers as one that has just been started. */
@@ -69,7 +73,33 @@ class SetupCommandsTest {
     /** Every 64th would begin so; {@code -h…} then asks for help. */
     @Test
     void aTokenDoesNotLookLikeAnOption() {
-        assertThat(Stream.generate(AgentService::newSecret).limit(1_000)).noneMatch(token -> token.startsWith("-"));
+        assertThat(Stream.generate(JoinToken::generate).limit(1_000))
+                .map(secret -> JoinToken.command(ClusterAddress.parse("192.0.2.11:8800"), secret))
+                .allMatch(command -> command.matches(".* --token [^-]\\S+"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\u00ff\u00fe\0binary-binary-binary\u001f",
+                "two words and $HOME; more",
+                "-h-begins-like-an-option",
+                "@begins-like-a-file-of-options"
+            })
+    void membersAddPrintsACommandThatCarriesAnySecret(String secret) throws IOException {
+        configure("");
+        Files.writeString(file("cluster.secret"), secret, StandardCharsets.ISO_8859_1);
+
+        Execution add = run(new MembersCommand(Asking.onTerminal(), service()), "add", "--http", agent.hostPort());
+
+        add.succeeded();
+        assertThat(add.out().strip()).matches("quorumvip join \\S+ --token-base64 [\\w+/=]+");
+        Files.delete(file("cluster.secret"));
+        String token = add.out().substring(add.out().lastIndexOf(' ')).strip();
+        join("192.0.2.11", "--token-base64", token, "--bind-cluster", "192.0.2.12:8800")
+                .succeeded();
+        assertThat(ClusterSecret.read(file("cluster.secret")).bytes())
+                .isEqualTo(secret.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.controlplane;
 
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public record AgentData(Path path) {
     void record(Origin origin) throws IOException {
         if (!origin().equals(Optional.of(origin))) {
             giveToAgent();
-            AtomicFile.write(path.resolve(ORIGIN), origin.cluster() + "\n" + origin.stamp() + "\n", "r--r--r--");
+            WholeFile.write(path.resolve(ORIGIN), origin.cluster() + "\n" + origin.stamp() + "\n", "r--r--r--");
         }
     }
 

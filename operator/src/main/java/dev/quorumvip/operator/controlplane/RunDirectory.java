@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.controlplane;
 
+import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
@@ -24,21 +25,21 @@ public record RunDirectory(Path path) {
      */
     void write(String config, String apiServer, ControlPlaneTrust trust, String stamp) throws IOException {
         String host = apiServer.substring(0, apiServer.lastIndexOf(':'));
-        AtomicFile.write(
+        WholeFile.write(
                 path.resolve("quorumvip.yaml"),
                 "bind-cluster: \"" + host + ":" + CLUSTER_PORT + "\"\n" + config,
                 ROOT_AND_AGENT);
-        AtomicFile.write(path.resolve("cluster.secret"), trust.clusterSecret(), ROOT_AND_AGENT);
+        WholeFile.write(path.resolve("cluster.secret"), trust.clusterSecret(), ROOT_AND_AGENT);
         writeAll("tls", trust.forMachine(), ROOT_AND_AGENT);
         writeAll("chart", trust.forChart(), ROOT_ONLY);
-        AtomicFile.write(path.resolve("api-server"), apiServer, ROOT_ONLY);
-        AtomicFile.write(path.resolve("stamp"), stamp, ROOT_ONLY);
+        WholeFile.write(path.resolve("api-server"), apiServer, ROOT_ONLY);
+        WholeFile.write(path.resolve("stamp"), stamp, ROOT_ONLY);
     }
 
     private void writeAll(String name, Map<String, String> files, String mode) throws IOException {
         Path directory = Files.createDirectories(path.resolve(name));
         for (Map.Entry<String, String> file : files.entrySet()) {
-            AtomicFile.write(directory.resolve(file.getKey()), file.getValue(), mode);
+            WholeFile.write(directory.resolve(file.getKey()), file.getValue(), mode);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.secrets;
 
+import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.secrets.Authority.Issued;
@@ -14,7 +15,6 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -234,9 +234,7 @@ public final class SecretKeeper extends Loop {
     /** Replaces each file atomically, so that readers never see a partial file. */
     private static void write(Path directory, Map<String, String> data) throws IOException {
         for (String file : new String[] {CERTIFICATE, KEY, AUTHORITIES}) {
-            Path next = directory.resolve(file + ".new");
-            Files.writeString(next, data.getOrDefault(file, ""));
-            Files.move(next, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.write(directory.resolve(file), data.getOrDefault(file, ""), "rw-------");
         }
     }
 

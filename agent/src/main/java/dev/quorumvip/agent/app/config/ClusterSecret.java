@@ -19,7 +19,7 @@ public final class ClusterSecret {
     public static final int MIN_BYTES = 16;
 
     /** No secret is longer; a larger file is the wrong file. */
-    private static final int MAX_BYTES = 4096;
+    public static final int MAX_BYTES = 4096;
 
     private final byte[] bytes;
     private final @Nullable Path file;
@@ -48,7 +48,7 @@ public final class ClusterSecret {
      *
      * @throws IllegalArgumentException with what is wrong with the file
      */
-    static ClusterSecret read(Path file) {
+    public static ClusterSecret read(Path file) {
         if (!Files.exists(file)) {
             throw new IllegalArgumentException(file + " does not exist", new NoSuchFileException(file.toString()));
         }

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

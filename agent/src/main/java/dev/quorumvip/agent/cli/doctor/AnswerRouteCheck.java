@@ -50,9 +50,10 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
             }
             Optional<Link> usual =
                     all.stream().filter(link -> link.name().equals(iface)).findFirst();
-            Optional<String> other = vips.isEmpty() && usual.isPresent()
-                    ? otherThan(usual.get().index(), NO_SOURCE, all)
-                    : Optional.empty();
+            if (vips.isEmpty() && usual.isEmpty()) {
+                return CheckOutcome.notChecked(WHAT, "interface " + iface + " was not found", "");
+            }
+            Optional<String> other = vips.isEmpty() ? otherThan(usual.get().index(), NO_SOURCE, all) : Optional.empty();
             return other.isPresent()
                     ? astray("replies from a VIP on " + iface, other.get())
                     : CheckOutcome.ok(WHAT, "replies leave through the VIP's interface");
@@ -81,6 +82,6 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
     }
 
     private static CheckOutcome cannotTell(IOException e) {
-        return CheckOutcome.warn(WHAT, "not checked: " + e.getMessage(), "");
+        return CheckOutcome.notChecked(WHAT, String.valueOf(e.getMessage()), "");
     }
 }

@@ -46,6 +46,11 @@ public record CheckOutcome(Level level, String what, String detail, String mend)
         return new CheckOutcome(Level.WARN, what, detail, mend);
     }
 
+    /** A check that could not run. It is never OK. */
+    static CheckOutcome notChecked(String what, String why, String mend) {
+        return warn(what, "not checked: " + why, mend);
+    }
+
     static CheckOutcome fail(String what, String detail, String mend) {
         return new CheckOutcome(Level.FAIL, what, detail, mend);
     }

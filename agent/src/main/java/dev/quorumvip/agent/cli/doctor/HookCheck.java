@@ -28,7 +28,14 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
             return CheckOutcome.fail(what, program + " cannot be executed", "chmod a+rx " + program);
         }
         try {
-            return dataDir.isPresent() && Files.exists(dataDir.get()) ? judge(attributes(dataDir.get())) : fine();
+            if (dataDir.isPresent() && Files.exists(dataDir.get())) {
+                return judge(attributes(dataDir.get()));
+            }
+            return new CheckOutcome(
+                    CheckOutcome.Level.INFO,
+                    what,
+                    program + " is executable. Not checked: whether the agent's user can run it",
+                    "run doctor again after the agent's first start");
         } catch (IOException e) {
             return CheckOutcome.warn(what, "cannot be checked: " + e.getMessage(), "run doctor as root");
         }
@@ -46,10 +53,6 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
                                 : "move the program to a directory that all users can read, such as /usr/local/sbin");
             }
         }
-        return fine();
-    }
-
-    private CheckOutcome fine() {
         return CheckOutcome.ok(what, program + " can be run");
     }
 

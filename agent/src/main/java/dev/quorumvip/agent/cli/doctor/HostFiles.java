@@ -27,6 +27,14 @@ record HostFiles(Path root) {
         return read(path).stream().flatMap(String::lines).toList();
     }
 
+    /** The lines, for a check that would take none for a good result. */
+    List<String> requiredLines(String path) throws IOException {
+        return read(path)
+                .orElseThrow(() -> new IOException(path + " cannot be read"))
+                .lines()
+                .toList();
+    }
+
     /** The number in a file that holds one; empty if there is none. */
     Optional<Integer> number(String path) {
         return read(path).filter(text -> text.matches("-?[0-9]{1,9}")).map(Integer::valueOf);

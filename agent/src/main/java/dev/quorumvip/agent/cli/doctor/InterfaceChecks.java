@@ -2,6 +2,7 @@ package dev.quorumvip.agent.cli.doctor;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks an interface for VIPs by what /proc and /sys say.
@@ -53,6 +54,13 @@ record InterfaceChecks(HostFiles host, String iface) {
                 .filter(other -> effective(other, "arp_ignore") == 0)
                 .toList();
         if (talkative.isEmpty()) {
+            if (!names().contains(iface)) {
+                return CheckOutcome.notChecked("arp_ignore", "interface " + iface + " was not found", "");
+            }
+            if (others().anyMatch(other -> flags(other).isEmpty())) {
+                return CheckOutcome.notChecked(
+                        "arp_ignore", "/sys does not show the other interfaces", "mount /sys in this namespace");
+            }
             return CheckOutcome.ok("arp_ignore", "no other interface answers ARP for the VIPs on " + iface);
         }
         return CheckOutcome.warn(
@@ -80,10 +88,11 @@ record InterfaceChecks(HostFiles host, String iface) {
 
     /** Those that are up and could be on the same segment. */
     private List<String> othersUp() {
-        return names().stream()
-                .filter(name -> !name.equals(iface) && !name.equals("lo"))
-                .filter(name -> (flags(name).orElse(0) & IFF_UP) != 0)
-                .toList();
+        return others().filter(name -> (flags(name).orElse(0) & IFF_UP) != 0).toList();
+    }
+
+    private Stream<String> others() {
+        return names().stream().filter(name -> !name.equals(iface) && !name.equals("lo"));
     }
 
     /** A sysctl of IPv4 as it acts on an interface: the larger of its own and that for all (ip-sysctl.rst). */

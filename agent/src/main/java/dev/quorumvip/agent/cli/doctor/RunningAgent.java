@@ -55,8 +55,7 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
 
     List<CheckOutcome> findings() {
         if (status.isEmpty()) {
-            return List.of(
-                    CheckOutcome.warn("cluster", "not checked: " + whyNot, "run doctor again when the agent answers"));
+            return List.of(CheckOutcome.notChecked("cluster", whyNot, "run doctor again when the agent answers"));
         }
         List<CheckOutcome> lines = new ArrayList<>(List.of(clusterPorts(status.get())));
         Objects.requireNonNull(status.get().findings()).stream()

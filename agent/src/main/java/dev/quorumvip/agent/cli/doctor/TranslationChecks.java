@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ record TranslationChecks(HostFiles host) {
     private static final String OFFLOAD = "flow offload";
     private static final String PROXY = "proxy ARP";
     private static final int SHOWN = 5;
+    private static final int SAVE_SECONDS = 20;
 
     /** A line of iptables-save. */
     private static final Pattern LEGACY_RULE = Pattern.compile(
@@ -34,13 +37,14 @@ record TranslationChecks(HostFiles host) {
                 AgentTables tables = AgentTables.open();
                 RtnlAddressTable addresses = RtnlAddressTable.open()) {
             List<Translation> rules = new ArrayList<>(nat.translations());
-            rules.addAll(legacyRules("ip"));
-            rules.addAll(legacyRules("ip6"));
+            rules.addAll(legacyRules("ip", List.of("iptables-legacy-save")));
+            rules.addAll(legacyRules("ip6", List.of("ip6tables-legacy-save")));
             Set<InetAddress> services = nat.kubeProxyAddresses();
             rules.removeIf(rule -> services.contains(rule.destination()));
             return rules(rules, tables.knownVips(), tables.fencedVips(), addresses.list());
         } catch (IOException e) {
-            return CheckOutcome.warn(RULES, "not checked: " + e.getMessage(), "run doctor as root");
+            return CheckOutcome.notChecked(
+                    RULES, String.valueOf(e.getMessage()), "correct that, and run doctor as root");
         }
     }
 
@@ -84,17 +88,29 @@ record TranslationChecks(HostFiles host) {
                 + (rules.size() > SHOWN ? " and " + (rules.size() - SHOWN) + " more" : "");
     }
 
-    /** @param prefix {@code ip} or {@code ip6} */
-    private List<Translation> legacyRules(String prefix) throws IOException {
-        List<String> tables = host.lines("/proc/net/" + prefix + "_tables_names");
+    /**
+     * @param prefix {@code ip} or {@code ip6}
+     * @param command prints the rules
+     * @throws IOException if there may be rules that cannot be listed
+     */
+    List<Translation> legacyRules(String prefix, List<String> command) throws IOException {
+        // The file exists only while the kernel module is loaded, and only root can read it.
+        String names = "/proc/net/" + prefix + "_tables_names";
+        List<String> tables = host.exists(names) ? host.requiredLines(names) : List.of();
         if (!tables.contains("nat") && !tables.contains("mangle")) {
             return List.of();
         }
-        Process save = new ProcessBuilder(prefix + "tables-legacy-save")
+        Process save = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
+        CompletableFuture.delayedExecutor(SAVE_SECONDS, TimeUnit.SECONDS).execute(save::destroyForcibly);
         try (var output = save.getInputStream()) {
-            return parseLegacy(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+            String saved = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+            int status = save.onExit().join().exitValue();
+            if (status != 0) {
+                throw new IOException(command.getFirst() + " failed with exit status " + status);
+            }
+            return parseLegacy(saved);
         }
     }
 
@@ -111,7 +127,7 @@ record TranslationChecks(HostFiles host) {
         try (MachineNat nat = MachineNat.open()) {
             return flowOffload(nat.flowtables());
         } catch (IOException e) {
-            return CheckOutcome.warn(OFFLOAD, "not checked: " + e.getMessage(), "run doctor as root");
+            return CheckOutcome.notChecked(OFFLOAD, String.valueOf(e.getMessage()), "run doctor as root");
         }
     }
 
@@ -128,8 +144,14 @@ record TranslationChecks(HostFiles host) {
 
     /** Whether the kernel answers ARP on the interface for single addresses that it does not have. */
     CheckOutcome proxyArp(String iface) {
+        List<String> entries;
+        try {
+            entries = host.requiredLines("/proc/net/arp");
+        } catch (IOException e) {
+            return CheckOutcome.notChecked(PROXY, String.valueOf(e.getMessage()), "mount /proc");
+        }
         // proc_pid_net(5), arp: the flag ATF_PUBL marks a proxy entry.
-        List<String> proxied = host.lines("/proc/net/arp").stream()
+        List<String> proxied = entries.stream()
                 .map(line -> line.split(" +", -1))
                 .filter(entry -> entry.length == 6 && entry[2].equals("0xc") && entry[5].equals(iface))
                 .map(entry -> entry[0])

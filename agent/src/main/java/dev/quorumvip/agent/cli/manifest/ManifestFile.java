@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.cli.manifest;
 
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -55,10 +55,7 @@ public record ManifestFile(String path, String about, String text) {
         for (ManifestFile file : files) {
             Path target = file.below(directory);
             Files.createDirectories(target.toAbsolutePath().getParent());
-            // The kubelet passes over names that begin with a dot.
-            Path half = target.resolveSibling("." + target.getFileName() + ".half");
-            Files.writeString(half, file.commented());
-            Files.move(half, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.write(target, file.commented());
             out.println("written: " + target);
         }
     }

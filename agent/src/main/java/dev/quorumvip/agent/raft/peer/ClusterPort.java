@@ -4,7 +4,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
-import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.tls.SecretIdentity;
 import dev.quorumvip.tls.TlsIdentity;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.raft.workaround;
 
-import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;

@@ -34,8 +34,8 @@ class HookCheckTest {
 
     @Test
     void aProgramHasToBeThereAndExecutable() throws IOException {
-        assertThat(check(Optional.empty())).isEqualTo(CheckOutcome.ok("hook of web", program + " can be run"));
-        assertThat(check(Optional.of(dataDir.resolve("not-yet"))).level()).isEqualTo(Level.OK);
+        assertThat(check(Optional.empty()).toString()).contains("INFO", "is executable", "Not checked");
+        assertThat(check(Optional.of(dataDir.resolve("not-yet"))).level()).isEqualTo(Level.INFO);
         mode(program, "rw-r--r--");
         assertThat(check(Optional.empty()))
                 .isEqualTo(CheckOutcome.fail("hook of web", program + " cannot be executed", "chmod a+rx " + program));

@@ -152,6 +152,15 @@ class HostChecksTest {
         assertThat(check.run().level()).isEqualTo(Level.OK);
     }
 
+    @Test
+    void arpIgnoreIsNotOkIfTheInterfacesCannotBeSeen() {
+        Check check = new InterfaceChecks(host.files(), "eth0")::arpIgnore;
+        assertThat(check.run().toString()).contains("WARN", "not checked");
+
+        host.interfaces("eth0", "eth1");
+        assertThat(check.run().toString()).contains("WARN", "not checked");
+    }
+
     private CheckOutcome nfTables() {
         return new KernelChecks(host.files()).nfTables();
     }

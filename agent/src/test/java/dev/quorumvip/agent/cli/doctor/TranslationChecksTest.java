@@ -1,10 +1,12 @@
 package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +45,24 @@ class TranslationChecksTest {
     }
 
     @Test
+    void legacyRulesThatCannotBeListedAreNotTakenForNone(@TempDir Path root) throws IOException {
+        FakeHost host = new FakeHost(root);
+        TranslationChecks checks = new TranslationChecks(host.files());
+        assertThat(checks.legacyRules("ip", List.of("false"))).isEmpty();
+
+        host.file("/proc/net/ip_tables_names", "nat\n");
+        assertThat(checks.legacyRules("ip", List.of("true"))).isEmpty();
+        assertThatIOException()
+                .isThrownBy(() -> checks.legacyRules("ip", List.of("false")))
+                .withMessage("false failed with exit status 1");
+
+        host.file("/proc/net/ip6_tables_names/unreadable", "");
+        assertThatIOException()
+                .isThrownBy(() -> checks.legacyRules("ip6", List.of("true")))
+                .withMessageContaining("cannot be read");
+    }
+
+    @Test
     void warnsOfFlowOffload() {
         assertThat(TranslationChecks.flowOffload(List.of()).level()).isEqualTo(Level.OK);
         assertThat(TranslationChecks.flowOffload(List.of("inet filter")).toString())
@@ -53,6 +73,9 @@ class TranslationChecksTest {
     void warnsOfProxyArp(@TempDir Path root) {
         FakeHost host = new FakeHost(root);
         TranslationChecks checks = new TranslationChecks(host.files());
+        assertThat(checks.proxyArp("eth0").toString()).contains("WARN", "not checked");
+
+        host.file("/proc/net/arp", "IP address       HW type     Flags       HW address            Mask     Device\n");
         assertThat(checks.proxyArp("eth0").level()).isEqualTo(Level.OK);
         host.file("/proc/net/arp", "192.0.2.50       0x1         0xc         00:00:00:00:00:00     *        eth0\n");
         assertThat(checks.proxyArp("eth0").toString()).contains("WARN", "192.0.2.50");
