@@ -86,7 +86,7 @@ class PackageIT {
     @Order(3)
     void leavesConfigurationAndDataWhenItIsRemovedAndNothingWhenItIsPurged() {
         inCopy(
-                "mkdir -p /var/lib/quorumvip && dpkg --remove quorumvip && test -e /etc/quorumvip/quorumvip.yaml -a -d /var/lib/quorumvip");
+                "install -d -o quorumvip /var/lib/quorumvip && dpkg --remove quorumvip && test -e /etc/quorumvip/quorumvip.yaml -a -d /var/lib/quorumvip");
         inCopy("dpkg --purge quorumvip");
         assertThat(inCopy("ls -d /opt/quorumvip /etc/quorumvip /var/lib/quorumvip /usr/bin/quorumvip"
                         + " /usr/lib/systemd/system/quorumvip* 2> /dev/null; getent passwd quorumvip; true"))
@@ -95,6 +95,16 @@ class PackageIT {
 
     @Test
     @Order(4)
+    void aPurgeKeepsTheFilesOfAPod() {
+        assertThat(inCopy("install -d -o 65532 /var/lib/quorumvip && touch /var/lib/quorumvip/identity"
+                        + " && dpkg --install /dist/*.deb && dpkg --purge quorumvip && test ! -e /etc/quorumvip"))
+                .contains("keeping /var/lib/quorumvip");
+        inCopy("dpkg --install /dist/*.deb && echo iface: eth0 > /etc/quorumvip/quorumvip.yaml && dpkg --purge quorumvip"
+                + " && rm /var/lib/quorumvip/identity /etc/quorumvip/quorumvip.yaml && rmdir /var/lib/quorumvip /etc/quorumvip");
+    }
+
+    @Test
+    @Order(5)
     void doesNotPutItsFilesIntoACheckout() {
         Programs.Outcome refused =
                 attempt("mkdir -p /opt/quorumvip && touch /opt/quorumvip/pom.xml && dpkg --install /dist/*.deb");
@@ -105,7 +115,7 @@ class PackageIT {
 
     /** By rpm itself: there are no other packages here that this one could find what it needs in. */
     @Test
-    @Order(5)
+    @Order(6)
     void theOtherFormatHasTheSameLife() {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/rpm")), "there is no rpm here");
         assertThat(inCopy("rm -rf /opt/quorumvip && rpm --query --requires --package /dist/*.rpm"
@@ -118,7 +128,7 @@ class PackageIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void refusesAJdkThatCannotLinkBeforeItBuilds(@TempDir Path jdk) throws IOException {
         Files.createSymbolicLink(Files.createDirectory(jdk.resolve("bin")).resolve("java"), Path.of("/bin/true"));
         String script = Launcher.path().resolveSibling("package").toString();
