@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.files.StaticPodState;
 import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ final class FormerNode {
     private static final Set<String> STAYS = Set.of(
             DIRECTORY,
             KUBERNETES,
+            StaticPodState.DIRECTORY,
             DirectoryLock.FILE_NAME,
             RecordSet.SUCCESSION,
             RecordSet.BOUND,

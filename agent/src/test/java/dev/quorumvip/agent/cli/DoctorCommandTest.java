@@ -10,6 +10,7 @@ import dev.quorumvip.agent.cli.doctor.Checks;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.testkit.Ports;
+import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,21 @@ class DoctorCommandTest {
                     .containsPattern("FAIL +node-1 +node-1 has no quorum")
                     .doesNotContain("writable", "CAP_NET_ADMIN");
         }
+    }
+
+    @Test
+    void checksTheStaticPodUnlessAnotherAgentIsConfigured(@TempDir Path temp) throws IOException {
+        Path config = Files.writeString(
+                temp.resolve("quorumvip.yaml"), "bind-cluster: 127.0.0.1\niface: auto\ndata-dir: " + temp);
+        TlsFiles tls = new TlsFiles(temp.resolve("tls.crt"), temp.resolve("tls.key"), temp.resolve("ca.crt"));
+        DoctorCommand doctor = new DoctorCommand(
+                loader(),
+                seen -> List.of(() -> new CheckOutcome(Level.OK, "seen", seen.dataDir() + " " + seen.problems(), "")),
+                config,
+                tls);
+
+        assertThat(CommandLineRun.of(doctor).out()).contains("a static Pod", "Optional[" + temp + "]", "tls.crt");
+        assertThat(CommandLineRun.of(doctor, "--bind-cluster=127.0.0.2").out()).doesNotContain(temp.toString());
     }
 
     private static CommandLineRun doctor(List<Check> checks) {

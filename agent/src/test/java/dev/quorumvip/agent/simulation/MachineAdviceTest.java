@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.node.Reloads;
+import dev.quorumvip.agent.app.node.StaticPodWatch;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
@@ -24,6 +25,9 @@ import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.VipHealthStatus;
+import dev.quorumvip.files.StaticPodState;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -165,6 +170,26 @@ class MachineAdviceTest extends AdviceFixture {
         run("vip delete db");
         run("vip set db 10.0.0.150/24");
         awaitNoFinding();
+    }
+
+    @Test
+    void aStaticPodsContainerFailsAndStops() throws IOException {
+        form();
+        Path problem = new StaticPodState(admin.root(n1)).problem();
+        Files.createDirectories(problem.getParent());
+        StaticPodWatch watch = new StaticPodWatch(
+                admin.root(n1),
+                cluster.node(n1).orElseThrow().assembly().parts().findings());
+
+        Files.writeString(problem, "Unauthorized");
+        IntStream.range(0, 6).forEach(look -> watch.look());
+        admin.awaitFinding(n0, FindingCode.MEMBERSHIP_FAILING);
+        Files.writeString(problem, "");
+        watch.look();
+        awaitNoFinding();
+
+        IntStream.range(0, 24).forEach(look -> watch.look());
+        admin.awaitFinding(n0, FindingCode.MEMBERSHIP_FAILING);
     }
 
     @Test

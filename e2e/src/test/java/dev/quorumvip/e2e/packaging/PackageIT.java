@@ -99,8 +99,9 @@ class PackageIT {
         assertThat(inCopy("install -d -o 65532 /var/lib/quorumvip && touch /var/lib/quorumvip/identity"
                         + " && dpkg --install /dist/*.deb && dpkg --purge quorumvip && test ! -e /etc/quorumvip"))
                 .contains("keeping /var/lib/quorumvip");
-        inCopy("dpkg --install /dist/*.deb && echo iface: eth0 > /etc/quorumvip/quorumvip.yaml && dpkg --purge quorumvip"
-                + " && rm /var/lib/quorumvip/identity /etc/quorumvip/quorumvip.yaml && rmdir /var/lib/quorumvip /etc/quorumvip");
+        inCopy(
+                "dpkg --install /dist/*.deb && echo iface: eth0 > /etc/quorumvip/quorumvip.yaml && dpkg --purge quorumvip"
+                        + " && rm /var/lib/quorumvip/identity /etc/quorumvip/quorumvip.yaml && rmdir /var/lib/quorumvip /etc/quorumvip");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.host.OwnAddress;
 import dev.quorumvip.agent.linux.netlink.RtnlNetworkEvents;
+import dev.quorumvip.agent.linux.probe.ApiServerToken;
 import dev.quorumvip.agent.linux.probe.CheckProbes;
 import dev.quorumvip.agent.linux.probe.HealthMonitor;
 import dev.quorumvip.agent.linux.process.Administrators;
@@ -208,6 +209,7 @@ public final class Agent implements AutoCloseable {
             ClusterPort port =
                     new ClusterPort(config.clusterSecret().map(ClusterSecret::bytes), tls, data.raftDirectory());
             watchSecret(datagrams, port);
+            resources.add(new StaticPodWatch(data.path(), findings)).start();
             // Ports are opened first: a second agent on this machine fails here, before it could remove the first one's
             // VIPs.
             listening("--bind-cluster " + address, () -> {
@@ -445,7 +447,8 @@ public final class Agent implements AutoCloseable {
     private HealthMonitor healthMonitor(FaultHandler faults) {
         return resources.add(new HealthMonitor(
                 live.checkPolicy(),
-                resources.add(new CheckProbes(config.bindCluster().ip(), clock))::probe,
+                resources.add(new CheckProbes(config.bindCluster().ip(), clock, ApiServerToken.of(config.dataDir())))
+                        ::probe,
                 change -> running.ifPresent(assembly -> assembly.healthChanged(change)),
                 (kind, outcome, took) -> metrics.healthChecked(
                         kind.name().toLowerCase(Locale.ROOT), outcome.name().toLowerCase(Locale.ROOT), took),

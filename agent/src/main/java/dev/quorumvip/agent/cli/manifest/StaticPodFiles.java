@@ -14,5 +14,8 @@ public final class StaticPodFiles {
     public static final TlsFiles TLS = new TlsFiles(
             Path.of(DIRECTORY, "tls/tls.crt"), Path.of(DIRECTORY, "tls/tls.key"), Path.of(DIRECTORY, "tls/ca.crt"));
 
+    /** The agent's configuration. */
+    public static final Path CONFIG = Path.of(DIRECTORY, "quorumvip.yaml");
+
     private StaticPodFiles() {}
 }

@@ -19,6 +19,8 @@ import java.nio.file.Path;
  */
 public final class CheckProbes implements AutoCloseable {
     private final MonotonicClock clock;
+    private final InetAddress node;
+    private final ApiServerToken token;
     private final NameLookup names;
     private final TlsContexts contexts = new TlsContexts();
 
@@ -27,13 +29,20 @@ public final class CheckProbes implements AutoCloseable {
      * @param clock measures timeouts
      */
     public CheckProbes(InetAddress node, MonotonicClock clock) {
+        this(node, clock, ApiServerToken.NONE);
+    }
+
+    /** @param token for checks of this machine's Kubernetes API server */
+    public CheckProbes(InetAddress node, MonotonicClock clock, ApiServerToken token) {
+        this.node = node;
+        this.token = token;
         this.names = new NameLookup(node);
         this.clock = clock;
     }
 
     public Probe probe(HealthCheck check) {
         return switch (check) {
-            case HttpCheck http -> network(http, new HttpAttempt(http, names, contexts));
+            case HttpCheck http -> network(http, new HttpAttempt(http, names, contexts, node, token));
             case TcpCheck tcp -> network(tcp, deadline -> connect(tcp, deadline));
             case ExecCheck exec -> new ExecProbe(exec, clock);
             case ListeningCheck listening -> network(listening, new ListeningAttempt(listening));

@@ -20,8 +20,9 @@ final class HttpAnswerReader {
      *
      * @param location the {@code Location} header
      * @param body the first 64 KiB of the body. Bytes that are not UTF-8 are replaced
+     * @param fromApiServer whether it has the header {@code Audit-Id}, which a Kubernetes API server adds to every answer
      */
-    record HttpAnswer(int status, Optional<String> location, String body) {}
+    record HttpAnswer(int status, Optional<String> location, String body, boolean fromApiServer) {}
 
     /** The rest of a longer body is not read. */
     static final int MAX_BODY = 65_536;
@@ -69,7 +70,10 @@ final class HttpAnswerReader {
             readBody(headers);
         }
         return new HttpAnswer(
-                status, Optional.ofNullable(headers.get("location")), body.toString(StandardCharsets.UTF_8));
+                status,
+                Optional.ofNullable(headers.get("location")),
+                body.toString(StandardCharsets.UTF_8),
+                headers.containsKey("audit-id"));
     }
 
     private static boolean isInterim(int status) {

@@ -8,9 +8,12 @@ import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -27,30 +30,73 @@ final class HttpAttempt implements NetworkProbe.Attempt {
     private final HttpCheck check;
     private final NameLookup names;
     private final TlsContexts contexts;
-    private final byte[] request;
+    private final InetAddress node;
+    private final ApiServerToken token;
+    private final String request;
 
     /** Null before the first connection. The contexts keep no reference to it. */
     private @Nullable SSLContext context;
 
-    HttpAttempt(HttpCheck check, NameLookup names, TlsContexts contexts) {
+    /** Whether the server has asked for the token, and has not rejected it since. */
+    private volatile boolean wantsToken;
+
+    HttpAttempt(HttpCheck check, NameLookup names, TlsContexts contexts, InetAddress node, ApiServerToken token) {
         this.check = check;
         this.names = names;
         this.contexts = contexts;
-        this.request = request(check).getBytes(StandardCharsets.US_ASCII);
+        this.node = node;
+        this.token = token;
+        this.request = request(check);
     }
 
     @Override
     public String make(Deadline deadline) throws IOException, FailedCheckException, InterruptedException {
+        InetAddress server = names.find(check.host(), deadline);
+        boolean mayUseToken = ApiServerToken.suits(check, server, node);
+        Optional<String> bearer = mayUseToken && wantsToken ? token.read() : Optional.empty();
+        if (bearer.isEmpty()) {
+            HttpAnswer anonymous = ask(server, "", deadline);
+            if (!mayUseToken || !isRefusalOfApiServer(anonymous)) {
+                return verdict(anonymous);
+            }
+            bearer = token.read();
+            if (bearer.isEmpty()) {
+                String reason = "HTTP " + anonymous.status() + ": no token to ask whether the API server is ready";
+                if (check.expects(anonymous.status())) {
+                    return reason;
+                }
+                throw new FailedCheckException(reason);
+            }
+            wantsToken = true;
+        }
+        HttpAnswer answer = ask(server, "Authorization: Bearer " + bearer.get() + "\r\n", deadline);
+        // Earlier releases wrote definitions that expect 401, which says nothing about readiness.
+        if (isRefusalOfApiServer(answer)) {
+            wantsToken = false;
+            throw new FailedCheckException("HTTP " + answer.status() + ": the API server rejects the check's token");
+        }
+        return verdict(answer);
+    }
+
+    private static boolean isRefusalOfApiServer(HttpAnswer answer) {
+        return answer.fromApiServer()
+                && (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                        || answer.status() == HttpURLConnection.HTTP_FORBIDDEN);
+    }
+
+    private HttpAnswer ask(InetAddress server, String moreHeaders, Deadline deadline)
+            throws IOException, FailedCheckException {
+        byte[] bytes = (request + moreHeaders + "\r\n").getBytes(StandardCharsets.US_ASCII);
         try (DeadlineSocket socket = new DeadlineSocket(deadline)) {
-            socket.open(names.find(check.host(), deadline), check.port());
-            return verdict(check.scheme() == HttpScheme.HTTPS ? exchangeOverTls(socket) : exchange(socket));
+            socket.open(server, check.port());
+            return check.scheme() == HttpScheme.HTTPS ? exchangeOverTls(socket, bytes) : exchange(socket, bytes);
         }
     }
 
-    private HttpAnswer exchangeOverTls(DeadlineSocket socket) throws IOException, FailedCheckException {
+    private HttpAnswer exchangeOverTls(DeadlineSocket socket, byte[] bytes) throws IOException, FailedCheckException {
         SSLSocket secured = handshake(socket);
         try {
-            return exchange(secured);
+            return exchange(secured, bytes);
         } finally {
             // A resumed session would hide that the certificate has changed or expired.
             secured.getSession().invalidate();
@@ -84,9 +130,9 @@ final class HttpAttempt implements NetworkProbe.Attempt {
         return known;
     }
 
-    private HttpAnswer exchange(Socket socket) throws IOException {
+    private HttpAnswer exchange(Socket socket, byte[] bytes) throws IOException {
         // This does not wait, because the request fits into the socket's buffer.
-        socket.getOutputStream().write(request);
+        socket.getOutputStream().write(bytes);
         HttpAnswerReader reader = new HttpAnswerReader(new BufferedInputStream(socket.getInputStream()));
         return reader.read(check.method() == HttpMethod.HEAD);
     }
@@ -107,6 +153,7 @@ final class HttpAttempt implements NetworkProbe.Attempt {
         return status;
     }
 
+    /** Without the empty line that ends it. */
     private static String request(HttpCheck check) {
         StringBuilder request = new StringBuilder();
         request.append(check.method()).append(' ').append(check.path()).append(" HTTP/1.1\r\n");
@@ -118,7 +165,7 @@ final class HttpAttempt implements NetworkProbe.Attempt {
             header(request, "Content-Length", "0");
         }
         check.headers().forEach((name, value) -> header(request, name, value));
-        return request.append("\r\n").toString();
+        return request.toString();
     }
 
     /** Host and port, without the scheme's default port (RFC 9112 §3.2). */

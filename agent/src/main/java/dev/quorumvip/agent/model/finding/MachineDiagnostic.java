@@ -86,6 +86,9 @@ public sealed interface MachineDiagnostic extends Diagnostic {
     /** @param inUse the commands that health checks run on this node */
     record AnyProgramAllowed(List<List<String>> inUse) implements MachineDiagnostic {}
 
+    /** @param error what the static Pod's container {@code membership} reports; empty if it has stopped reporting */
+    record MembershipFails(Optional<String> error) implements MachineDiagnostic {}
+
     record RestartNeeded(List<String> settings) implements MachineDiagnostic {}
 
     /** @param problems the messages of the configuration loader */

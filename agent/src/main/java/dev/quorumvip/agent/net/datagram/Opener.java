@@ -10,10 +10,12 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -71,7 +73,7 @@ public final class Opener {
     }
 
     private final DatagramKeys keys;
-    private volatile @Nullable DatagramKeys second;
+    private final List<DatagramKeys> accepted = new CopyOnWriteArrayList<>();
     private final Map<InetAddress, DatagramKeys> heardWith = new ConcurrentHashMap<>();
     private final Function<NodeId, Optional<InetAddress>> homes;
     private final Cipher cipher = DatagramHeader.newCipher();
@@ -85,17 +87,19 @@ public final class Opener {
         this.homes = homes;
     }
 
-    /** From now on also accepts this secret, instead of an earlier second one. Any thread may call it. */
+    /**
+     * From now on also accepts this secret. Earlier ones stay valid, because an agent may have started with one of them. Any
+     * thread may call it.
+     */
     void accept(DatagramKeys another) {
-        second = another;
-        heardWith.clear();
+        accepted.add(another);
     }
 
     /**
      * The secret of the last datagram from this address; the first secret if there was none. Any thread may call it.
      */
     DatagramKeys heardWith(InetAddress from) {
-        return second == null ? keys : heardWith.getOrDefault(from, keys);
+        return accepted.isEmpty() ? keys : heardWith.getOrDefault(from, keys);
     }
 
     /** Opens a datagram. It may have any content and come from anywhere. */
@@ -148,16 +152,14 @@ public final class Opener {
         if (sender == null || header.boot() > sender.boot()) {
             sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
         }
-        DatagramKeys also = second;
-        if (sender.keys() != keys && sender.keys() != also) {
-            sender = sender.with(id, keys);
-        }
         if (!sender.window().isNew(header.counter())) {
             return new Dropped(DropReason.REPLAYED, "sender " + id + ", counter " + header.counter());
         }
         byte[] plain = decrypt(header, sender.key(), datagram);
-        if (plain == null && also != null) {
-            sender = sender.with(id, sender.keys() == keys ? also : keys);
+        // The newest secret first, and last the one that this agent started with.
+        int more = accepted.size();
+        for (int i = more; plain == null && more > 0 && i >= 0; i--) {
+            sender = sender.with(id, i == 0 ? keys : accepted.get(i - 1));
             plain = decrypt(header, sender.key(), datagram);
         }
         if (plain == null) {
@@ -168,7 +170,7 @@ public final class Opener {
         if (senders.size() > MAX_SENDERS) {
             senders.pollFirstEntry();
         }
-        if (also != null) {
+        if (more > 0) {
             heardWith.put(from, sender.keys());
         }
         try {

@@ -132,6 +132,11 @@ final class MachineSection {
                         "clients in this node's subnet would miss a move of its routed virtual IPs, because of ICMP redirects from "
                                 + Names.listed(routers.stream().map(IpText::of).toList()),
                         "turn off redirects on the router. Linux: send_redirects=0 for all and for the interface, and drop ICMPv6 nd-redirect. Cisco: no ip redirects, no ipv6 redirects");
+            case MachineDiagnostic.MembershipFails(var error) ->
+                FindingCode.MEMBERSHIP_FAILING.of(
+                        "the static Pod's container membership "
+                                + error.map(why -> "cannot work: " + why).orElse("has stopped"),
+                        "read that container's log, and check this machine's API server and controller-manager.conf");
             case Plain.NO_CLUSTER_SECRET ->
                 FindingCode.NO_CLUSTER_SECRET.of(
                         "there is no cluster secret, so anyone who can reach the cluster port can change the cluster",

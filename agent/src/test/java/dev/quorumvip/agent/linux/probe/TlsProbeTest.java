@@ -4,16 +4,22 @@ import static dev.quorumvip.agent.linux.probe.ScriptedServer.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HttpCheck;
+import dev.quorumvip.agent.model.check.StatusRange;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.model.check.TlsSettings;
 import dev.quorumvip.agent.placement.health.Probe;
 import dev.quorumvip.agent.placement.health.ProbeResult;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.ExtendedSSLSession;
@@ -151,6 +157,70 @@ class TlsProbeTest {
                     run(server, true, Optional.of(nonsense), NONE),
                     "TLS: the configured CA is not a valid certificate: (?!.*Exception).+");
         }
+    }
+
+    @Test
+    void anApiServerThatRefusesAnonymousRequestsIsAskedWithTheToken(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("token");
+        ScriptedServer.Script refusal = status(401, "Audit-Id: 1");
+        Queue<ScriptedServer.Script> answers = new ConcurrentLinkedQueue<>(
+                List.of(refusal, refusal, status(500, "Audit-Id: 2"), status(200, "Audit-Id: 3"), refusal));
+        try (ScriptedServer server = new ScriptedServer(
+                        ours.sockets(), socket -> answers.remove().play(socket));
+                CheckProbes own = withToken(file)) {
+            Probe probe = own.probe(expecting401(server, "/readyz"));
+
+            assertThat(probe.run().reason()).isEqualTo("HTTP 401: no token to ask whether the API server is ready");
+            Files.writeString(file, "first\n");
+            assertRefused(probe.run(), "HTTP 500");
+            Files.writeString(file, "second");
+            assertPassed(probe.run());
+            assertRefused(probe.run(), "HTTP 401: the API server rejects the check's token");
+
+            assertThat(server.request()).noneMatch(line -> line.startsWith("Authorization"));
+            assertThat(server.request()).noneMatch(line -> line.startsWith("Authorization"));
+            assertThat(server.request()).contains("Authorization: Bearer first");
+            assertThat(server.request()).contains("Authorization: Bearer second");
+        }
+    }
+
+    @Test
+    void otherServersAndPathsNeverGetTheToken(@TempDir Path directory) throws Exception {
+        try (ScriptedServer server = new ScriptedServer(ours.sockets(), status(401));
+                CheckProbes own = withToken(Files.writeString(directory.resolve("token"), "token"))) {
+            assertThat(own.probe(expecting401(server, "/readyz")).run().passed())
+                    .isTrue();
+            server.script(status(401, "Audit-Id: 1"));
+            assertThat(own.probe(expecting401(server, "/api")).run().passed()).isTrue();
+            assertThat(server.connections()).isEqualTo(2);
+
+            InetAddress node = InetAddress.ofLiteral("192.0.2.1");
+            HttpCheck check = expecting401(server, "/readyz");
+            assertThat(ApiServerToken.suits(check, node, node)).isTrue();
+            assertThat(ApiServerToken.suits(check, InetAddress.ofLiteral("192.0.2.2"), node))
+                    .isFalse();
+        }
+    }
+
+    private static CheckProbes withToken(Path file) {
+        return new CheckProbes(InetAddress.getLoopbackAddress(), System::nanoTime, new ApiServerToken(List.of(file)));
+    }
+
+    /** As the manifests of 0.3.0 and 0.4.0 define it. */
+    private static HttpCheck expecting401(ScriptedServer server, String path) {
+        return new HttpCheck(
+                "apiserver",
+                HttpCheck.HttpScheme.HTTPS,
+                HttpCheck.DEFAULT_HOST,
+                server.port(),
+                path,
+                HttpCheck.HttpMethod.GET,
+                new TreeMap<>(),
+                NONE,
+                List.of(new StatusRange(200, 299), new StatusRange(401, 401)),
+                NONE,
+                new TlsSettings(false, NONE, NONE),
+                TestChecks.timeout(LONG));
     }
 
     private ProbeResult run(ScriptedServer server, boolean verify, Optional<String> given, Optional<String> serverName)

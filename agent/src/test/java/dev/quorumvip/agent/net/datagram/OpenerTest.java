@@ -95,6 +95,15 @@ class OpenerTest {
     }
 
     @Test
+    void stillAcceptsTheSecondSecretAfterAThird() {
+        opener.accept(OTHER_KEYS);
+        opener.accept(DatagramKeys.of(new byte[DatagramKeys.MIN_SECRET_BYTES]));
+
+        assertOpened(open(new Sealer(OTHER_KEYS, NODE, 4).seal(message(1))), message(1));
+        assertThat(opener.heardWith(HOME)).isSameAs(OTHER_KEYS);
+    }
+
+    @Test
     void neverSealsTheSameTwice() {
         assertThat(sealer.seal(message(1))).isNotEqualTo(sealer.seal(message(1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new Sealer(KEYS, NODE, 0));

@@ -160,6 +160,8 @@ final class CatalogueSamples {
                 new MachineDiagnostic.TlsMismatch(ADDRESS.ip(), false),
                 new MachineDiagnostic.CheckFails("app", WEB, Optional.of("connection refused"), true),
                 new MachineDiagnostic.CheckFails("app", WEB, Optional.empty(), false),
+                new MachineDiagnostic.MembershipFails(Optional.empty()),
+                new MachineDiagnostic.MembershipFails(Optional.of("Unauthorized")),
                 new MachineDiagnostic.HookFailed("web", "/bin/false", "MASTER", "exit status 1"),
                 new MachineDiagnostic.HooksOfUnknownVips(List.of("x")),
                 new MachineDiagnostic.ProviderFails("web", false),
