@@ -63,7 +63,7 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
             RaftServer.Division division = server.getDivision(groupId);
             RatisPatches.writeFilesBy(division, writes::replace);
             server.start();
-            RatisPatches.beforeLogWrites(division, writes::awaitRoom);
+            RatisPatches.watchLogWrites(division, writes::awaitRoom, config.disk());
             RatisPatches.keepApplySignals(division);
             return new LocalPeer(server, division);
         } catch (ConsensusFailure e) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.storage.WaitingWrite;
 import dev.quorumvip.files.WholeFile;
@@ -11,12 +12,14 @@ import java.util.function.Consumer;
 /** Makes the writes of a Raft peer wait while the disk is full or read-only. Ratis cannot go on after one that has failed. */
 final class RaftWrites implements AutoCloseable {
     private final RaftDirectory directory;
+    private final DiskLatency disk;
     private final Consumer<ConsensusFailure> failed;
     private final AtomicInteger replacing = new AtomicInteger();
     private volatile boolean open = true;
 
-    RaftWrites(RaftDirectory directory, Consumer<ConsensusFailure> failed) {
+    RaftWrites(RaftDirectory directory, DiskLatency disk, Consumer<ConsensusFailure> failed) {
         this.directory = directory;
+        this.disk = disk;
         this.failed = failed;
     }
 
@@ -36,7 +39,8 @@ final class RaftWrites implements AutoCloseable {
     void replace(Path file, byte[] content) throws IOException {
         replacing.incrementAndGet();
         try {
-            WaitingWrite.run(directory.storage(), () -> open, () -> WholeFile.replace(file, content));
+            WaitingWrite.run(
+                    directory.storage(), () -> open, () -> disk.measure(1, () -> WholeFile.replace(file, content)));
         } catch (IOException e) {
             // An interrupt says nothing about the disk.
             if (!Thread.currentThread().isInterrupted()) {

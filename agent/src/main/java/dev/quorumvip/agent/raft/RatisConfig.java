@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.UUID;
  * @param timing how long things may take
  * @param security which connections this peer makes and accepts
  * @param sockets for the connections to other peers
+ * @param disk measures the writes of the Raft log
  */
 public record RatisConfig(
         NodeId self,
@@ -37,7 +39,8 @@ public record RatisConfig(
         SortedMap<NodeId, RaftMember> voters,
         Timing timing,
         PortSecurity security,
-        SocketSource sockets) {
+        SocketSource sockets,
+        DiskLatency disk) {
 
     public RatisConfig {
         if (incarnation < 1) {

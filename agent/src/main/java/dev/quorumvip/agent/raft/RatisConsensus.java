@@ -68,7 +68,7 @@ public final class RatisConsensus implements Consensus {
         this.events = new ListenerCalls(listener);
         this.machine = new LogStateMachine(queries, events);
         this.directory = new RaftDirectory(config);
-        this.writes = new RaftWrites(directory, events::failed);
+        this.writes = new RaftWrites(directory, config.disk(), events::failed);
     }
 
     /**

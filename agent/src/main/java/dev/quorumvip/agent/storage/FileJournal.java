@@ -5,6 +5,7 @@ import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.local.Journal;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,8 +30,12 @@ import org.jspecify.annotations.Nullable;
  * It waits while the disk is full or read-only.
  */
 public final class FileJournal implements Journal, AutoCloseable {
+    /** A write syncs its file, and then the directory. */
+    private static final int SYNCS = 2;
+
     private final DataDirectory directory;
     private final AgentLoop loop;
+    private final DiskLatency disk;
     private final Consumer<Duration> written;
     private final Consumer<Throwable> faults;
     private final Waiting waiting = new Waiting();
@@ -42,9 +48,14 @@ public final class FileJournal implements Journal, AutoCloseable {
      * @param faults is told when a write has failed for good; the agent must not act on that record, and has to end
      */
     public FileJournal(
-            DataDirectory directory, AgentLoop loop, Consumer<Duration> written, Consumer<Throwable> faults) {
+            DataDirectory directory,
+            AgentLoop loop,
+            DiskLatency disk,
+            Consumer<Duration> written,
+            Consumer<Throwable> faults) {
         this.directory = directory;
         this.loop = loop;
+        this.disk = disk;
         this.written = written;
         this.faults = faults;
     }
@@ -70,7 +81,10 @@ public final class FileJournal implements Journal, AutoCloseable {
                 all = List.copyOf(waiting.then);
                 waiting.then.clear();
             }
-            patiently(() -> directory.voterPromises().write(newest));
+            // The leader repeats its request while the first write lasts.
+            if (!directory.voterPromises().value().equals(Optional.of(newest))) {
+                patiently(() -> directory.voterPromises().write(newest));
+            }
             loop.deliver((LeaseWork) () -> all.forEach(Runnable::run));
         });
     }
@@ -144,16 +158,16 @@ public final class FileJournal implements Journal, AutoCloseable {
     }
 
     private void patiently(WaitingWrite.Write<RuntimeException> write) {
-        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), write);
+        long begun = loop.now();
+        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), () -> disk.measure(SYNCS, write::run));
+        written.accept(Duration.ofNanos(loop.now() - begun));
     }
 
     private void submit(Runnable work) {
         try {
             writer.execute(() -> {
-                long begun = loop.now();
                 try {
                     work.run();
-                    written.accept(Duration.ofNanos(loop.now() - begun));
                 } catch (RuntimeException e) {
                     // A stopping agent does not wait for the disk, and sends nothing that depends on the write.
                     if (!writer.isShutdown()) {

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.raft.workaround.PeerReplies;
 import dev.quorumvip.agent.raft.workaround.RatisPatches;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.storage.TinyFileSystem;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -115,7 +116,8 @@ class RatisBugsTest {
                     new TreeMap<>(),
                     TestPeer.TIMING,
                     PortSecurity.none(),
-                    SocketChannel::open);
+                    SocketChannel::open,
+                    new DiskLatency(System::nanoTime));
         }
         hangDisk();
         RaftProperties settings =
@@ -224,7 +226,8 @@ class RatisBugsTest {
     void neverWritesItsLogAgainAfterTheDiskWasFull() throws Exception {
         try (TinyFileSystem disk = TinyFileSystem.mount(directory, "2m");
                 TestPeer peer = follower()) {
-            RatisPatches.beforeLogWrites(peer.consensus.localPeer().division(), () -> {});
+            RatisPatches.watchLogWrites(
+                    peer.consensus.localPeer().division(), () -> {}, new DiskLatency(System::nanoTime));
             LeaderRequests leader = new LeaderRequests(peer);
             server(peer).appendEntries(leader.founding());
             disk.fill();

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
@@ -363,7 +364,8 @@ class RatisStorageTest {
                 new TreeMap<>(),
                 TestPeer.TIMING,
                 PortSecurity.none(),
-                SocketChannel::open);
+                SocketChannel::open,
+                new DiskLatency(System::nanoTime));
         RaftGroupId group = LocalPeer.groupOf(config);
         try (RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.id(peer.id, 1))
@@ -407,7 +409,8 @@ class RatisStorageTest {
                         TestPeer.members(one),
                         TestPeer.TIMING,
                         PortSecurity.none(),
-                        SocketChannel::open),
+                        SocketChannel::open,
+                        new DiskLatency(System::nanoTime)),
                 one.consensus.localPeer());
         try (calls) {
             assertThatThrownBy(() -> calls.call(

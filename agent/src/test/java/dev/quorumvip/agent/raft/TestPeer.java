@@ -12,6 +12,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
@@ -124,7 +125,8 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 voters,
                 timing,
                 security,
-                SocketChannel::open);
+                SocketChannel::open,
+                new DiskLatency(System::nanoTime));
         this.consensus = new RatisConsensus(
                 config,
                 this,

@@ -47,6 +47,7 @@ import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.CloseStack;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.StandIn;
@@ -189,8 +190,9 @@ public final class Agent implements AutoCloseable {
             loop = owner;
             metrics.watchQueue("agent", owner::depth);
             metrics.node(config.nodeName(), self.value());
+            DiskLatency disk = new DiskLatency(System::nanoTime);
             FileJournal journal = resources.add(new FileJournal(
-                    data, owner, metrics::fsynced, e -> faults.fault("the data directory cannot be written", e)));
+                    data, owner, disk, metrics::fsynced, e -> faults.fault("the data directory cannot be written", e)));
 
             VoterTable voterTable = new VoterTable(
                     data.voterPromises().value().orElse(VoterPromises.NONE).toPromisedRecord(), clock.nanos());
@@ -243,7 +245,7 @@ public final class Agent implements AutoCloseable {
             Assembly assembly = new Assembly(host, memberSettings());
             announcer = assembly.parts().announcer();
             NodeLifecycle home = new NodeLifecycle(
-                    assembly, setup(health, datagrams, port), config, consensus, data, random, port, faults);
+                    assembly, setup(health, datagrams, port), config, consensus, data, disk, random, port, faults);
             Node started = home.node();
             started.lifecycle().resume();
             node = started;

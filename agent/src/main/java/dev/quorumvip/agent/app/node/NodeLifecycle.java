@@ -22,6 +22,7 @@ import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.raft.peer.RaftPeerSupervisor;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
@@ -70,6 +71,7 @@ final class NodeLifecycle implements NodeHost {
             AgentConfig config,
             SwitchedConsensus consensus,
             DataDirectory data,
+            DiskLatency disk,
             RandomGenerator random,
             ClusterPort port,
             FaultHandler faults) {
@@ -92,6 +94,7 @@ final class NodeLifecycle implements NodeHost {
                 parts,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
                 SmallSegments::socket,
+                disk,
                 port,
                 consensus,
                 faults,

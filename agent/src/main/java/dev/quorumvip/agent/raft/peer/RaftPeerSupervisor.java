@@ -13,6 +13,7 @@ import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
@@ -50,6 +51,7 @@ public final class RaftPeerSupervisor {
     private final NodeParts parts;
     private final RatisConfig.Timing timing;
     private final SocketSource sockets;
+    private final DiskLatency disk;
     private final ClusterPort port;
     private final SwitchedConsensus consensus;
     private final AgentLoop loop;
@@ -71,6 +73,7 @@ public final class RaftPeerSupervisor {
             NodeParts parts,
             RatisConfig.Timing timing,
             SocketSource sockets,
+            DiskLatency disk,
             ClusterPort port,
             SwitchedConsensus consensus,
             FaultHandler faults,
@@ -81,6 +84,7 @@ public final class RaftPeerSupervisor {
         this.parts = parts;
         this.timing = timing;
         this.sockets = sockets;
+        this.disk = disk;
         this.port = port;
         this.consensus = consensus;
         this.loop = parts.loop();
@@ -116,7 +120,8 @@ public final class RaftPeerSupervisor {
                 voters,
                 timing,
                 port.security(),
-                sockets);
+                sockets,
+                disk);
         LeaderAnswers answers = new LeaderAnswers(consensus, this::awaitView);
         starter.start(
                 () -> new RatisConsensus(peerConfig, new Listener(), answers::answer),

@@ -1,10 +1,12 @@
 package dev.quorumvip.agent.raft.workaround;
 
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.lang.reflect.Field;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.storage.WholeFileStorage;
@@ -30,14 +32,27 @@ public final class RatisPatches {
 
     /**
      * Runs {@code before} ahead of each write of the log, where Ratis starts a timer. After one failed write, Ratis never
-     * writes its log again. Call it after the server has started.
+     * writes its log again. Also reports the log's syncs to {@code disk}. Call it after the server has started.
      */
-    public static void beforeLogWrites(RaftServer.Division peer, Runnable before) throws ConsensusFailure {
+    public static void watchLogWrites(RaftServer.Division peer, Runnable before, DiskLatency disk)
+            throws ConsensusFailure {
         set(get(peer.getRaftLog(), "fileLogWorker"), "raftLogMetrics", new SegmentedRaftLogMetrics(peer.getMemberId()) {
             @Override
             public UncheckedAutoCloseable startTaskExecutionTimer(Class<?> task) {
                 before.run();
-                return () -> {};
+                // Of the tasks, only this one syncs outside the sync timer: the header of a new segment.
+                return task.getSimpleName().equals("StartLogSegment") ? disk.begin(1)::end : () -> {};
+            }
+
+            @Override
+            public Timekeeper getSyncTimer() {
+                return () -> {
+                    DiskLatency.Write sync = disk.begin(1);
+                    return () -> {
+                        sync.end();
+                        return 0;
+                    };
+                };
             }
         });
     }

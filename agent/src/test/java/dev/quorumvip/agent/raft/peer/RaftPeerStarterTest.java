@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
@@ -181,7 +182,8 @@ class RaftPeerStarterTest {
                 new TreeMap<>(),
                 new RatisConfig.Timing(usual.electionMin(), usual.electionMax(), NEVER, NEVER, usual.transfer()),
                 PortSecurity.none(),
-                SocketChannel::open);
+                SocketChannel::open,
+                new DiskLatency(System::nanoTime));
         RatisConsensus peer = new RatisConsensus(config, new Failures(), question -> answer());
         peers.add(peer);
         starter.start(() -> peer, started -> used.add(incarnation));
