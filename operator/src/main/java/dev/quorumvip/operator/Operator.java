@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "quorumvip-operator",
         mixinStandardHelpOptions = true,
-        subcommands = {StaticPodCommand.Prepare.class, StaticPodCommand.Membership.class},
+        subcommands = {StaticPodCommand.Prepare.class, StaticPodCommand.Membership.class, PrepareDataCommand.class},
         versionProvider = Operator.VersionLine.class,
         defaultValueProvider = Operator.Environment.class,
         description = {

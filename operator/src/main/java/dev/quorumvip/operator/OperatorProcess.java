@@ -146,16 +146,21 @@ final class OperatorProcess {
         }
     }
 
+    /** A client for the service account, or for KUBECONFIG. */
+    static KubernetesClient connect() {
+        Config config = new ConfigBuilder(Config.autoConfigure(null))
+                .withWatchReconnectInterval(WATCH_AGAIN_MILLIS)
+                .withWebsocketPingInterval(PING_MILLIS)
+                .withRequestTimeout(REQUEST_MILLIS)
+                .withConnectionTimeout(REQUEST_MILLIS)
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+
     private KubernetesClient kubernetes() throws StartException {
         try {
-            Config config = new ConfigBuilder(Config.autoConfigure(null))
-                    .withWatchReconnectInterval(WATCH_AGAIN_MILLIS)
-                    .withWebsocketPingInterval(PING_MILLIS)
-                    .withRequestTimeout(REQUEST_MILLIS)
-                    .withConnectionTimeout(REQUEST_MILLIS)
-                    .withRequestRetryBackoffLimit(0)
-                    .build();
-            return new KubernetesClientBuilder().withConfig(config).build();
+            return connect();
         } catch (RuntimeException e) {
             // Fabric8 propagates its parsers' exceptions.
             throw new StartException(

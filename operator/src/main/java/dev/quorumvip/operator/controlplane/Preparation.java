@@ -33,23 +33,30 @@ public record Preparation(
         String apiServer = kubeadm.apiServer();
         ControlPlaneTrust trust = kubeadm.trust();
         String stamp = kubeadm.stamp(trust);
-        if (isForeign(apiServer, stamp)) {
-            Path aside = data.setAside(wall.instant());
-            LOG.atWarn().addKeyValue("directory", aside).log("set aside the data of another Kubernetes cluster");
-        }
+        ForeignData.setAside(data, cluster(apiServer, stamp), wall.instant());
         data.giveToAgent();
         run.write(config, apiServer, trust, stamp);
         LOG.atInfo().addKeyValue("api_server", apiServer).log("this machine is prepared");
     }
 
-    private boolean isForeign(String apiServer, String stamp) throws IOException, InterruptedException {
-        Optional<AgentData.Origin> origin = data.origin();
-        if (origin.isEmpty()) {
-            // A static Pod starts after kubeadm has written its keys.
-            Instant keyWrittenAt = kubeadm.keyWrittenAt();
-            return data.createdAt().filter(keyWrittenAt::isAfter).isPresent();
-        }
-        return !origin.get().stamp().equals(stamp) && !origin.get().cluster().equals(awaitClusterUid(apiServer));
+    private ForeignData.Cluster cluster(String apiServer, String stamp) {
+        return new ForeignData.Cluster() {
+            @Override
+            public String stamp() {
+                return stamp;
+            }
+
+            @Override
+            public String uid() throws InterruptedException {
+                return awaitClusterUid(apiServer);
+            }
+
+            /** A static Pod starts after kubeadm has written its keys. */
+            @Override
+            public Instant createdAt() throws IOException {
+                return kubeadm.keyWrittenAt();
+            }
+        };
     }
 
     /** A new key may just be a key rotation. Setting the data aside then could cost the cluster its majority. */
