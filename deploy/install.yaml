@@ -4,7 +4,21 @@ kind: Namespace
 metadata:
   name: quorum-vip
   labels:
+    app.kubernetes.io/name: quorum-vip
     pod-security.kubernetes.io/enforce: privileged
+---
+# Source: quorum-vip/templates/agent-rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: quorum-vip-agent
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.5.0"
+automountServiceAccountToken: false
 ---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: v1
@@ -26,6 +40,8 @@ automountServiceAccountToken: false
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata:
+  labels:
+    app.kubernetes.io/name: "quorum-vip"
   name: "virtualippools.quorumvip.io"
 spec:
   group: "quorumvip.io"
@@ -42,27 +58,21 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: ".status.addressSummary"
       name: "ADDRESSES"
-      priority: 0
       type: "string"
     - jsonPath: ".spec.autoAssign"
       name: "AUTO-ASSIGN"
-      priority: 0
       type: "boolean"
     - jsonPath: ".status.assigned"
       name: "ASSIGNED"
-      priority: 0
       type: "integer"
     - jsonPath: ".status.availableIPv4"
       name: "FREE-IPV4"
-      priority: 0
       type: "integer"
     - jsonPath: ".status.availableIPv6"
       name: "FREE-IPV6"
-      priority: 0
       type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
-      priority: 0
       type: "date"
     - jsonPath: ".status.conditions[?(@.type=='Accepted')].status"
       name: "ACCEPTED"
@@ -963,6 +973,8 @@ spec:
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata:
+  labels:
+    app.kubernetes.io/name: "quorum-vip"
   name: "virtualips.quorumvip.io"
 spec:
   group: "quorumvip.io"
@@ -979,31 +991,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: ".status.addressSummary"
       name: "ADDRESS"
-      priority: 0
       type: "string"
     - jsonPath: ".status.holder.node"
       name: "HOLDER"
-      priority: 0
       type: "string"
     - jsonPath: ".status.conditions[?(@.type=='Ready')].status"
       name: "READY"
-      priority: 0
       type: "string"
     - jsonPath: ".status.conditions[?(@.type=='QuorumAvailable')].status"
       name: "QUORUM"
-      priority: 0
       type: "string"
     - jsonPath: ".status.lastFailoverAt"
       name: "LAST-FAILOVER"
-      priority: 0
       type: "date"
     - jsonPath: ".status.quorum.survivesFailures"
       name: "SURVIVES"
-      priority: 0
       type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
-      priority: 0
       type: "date"
     - jsonPath: ".status.holder.interface"
       name: "INTERFACE"
@@ -2045,6 +2050,22 @@ spec:
     subresources:
       status: {}
 ---
+# Source: quorum-vip/templates/agent-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorum-vip-agent
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.5.0"
+rules:
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [kube-system]
+    verbs: [get]
+---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -2106,6 +2127,25 @@ rules:
     resources: [virtualips/status]
     verbs: [patch]
 ---
+# Source: quorum-vip/templates/agent-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: quorum-vip-agent
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.5.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: quorum-vip-agent
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-agent
+    namespace: quorum-vip
+---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -2146,6 +2186,23 @@ subjects:
     name: quorum-vip-operator
     namespace: quorum-vip
 ---
+# Source: quorum-vip/templates/agent-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: quorum-vip-agent
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.5.0"
+rules:
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [quorum-vip-cluster]
+    verbs: [get]
+---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -2162,6 +2219,17 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch]
+  # Why agent Pods are missing or do not start.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: ["quorum-vip"]
+    verbs: [get]
   # Which agents found the cluster, said once.
   - apiGroups: [""]
     resources: [configmaps]
@@ -2208,6 +2276,26 @@ rules:
     resources: [secrets]
     resourceNames: [quorum-vip-control-plane]
     verbs: [get]
+---
+# Source: quorum-vip/templates/agent-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: quorum-vip-agent
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.5.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: quorum-vip-agent
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-agent
+    namespace: quorum-vip
 ---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2284,7 +2372,8 @@ spec:
       # It binds addresses to the node's interfaces.
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
-      # It never asks the API server for anything.
+      serviceAccountName: quorum-vip-agent
+      # Only the init container gets a token. The agent never uses the API server.
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: system-node-critical
@@ -2309,11 +2398,12 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       initContainers:
-        # The kubelet makes the directory for root, and fsGroup does not apply to one of the node's.
+        # Sets aside the data of another Kubernetes cluster, and makes the agent the directory's owner.
         - name: data-directory
           image: ghcr.io/quorum-vip/quorum-vip:0.5.0
           imagePullPolicy: IfNotPresent
-          command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
+          command: [/opt/quorumvip/bin/quorumvip-operator, prepare-data, --data-dir, /var/lib/quorumvip, --namespace, "quorum-vip"]
+          terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             runAsNonRoot: false
             runAsUser: 0
@@ -2322,29 +2412,36 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-              add: [CHOWN]
+              add: [CHOWN, DAC_OVERRIDE]
           resources:
-            requests:
-              cpu: 10m
-              memory: 16Mi
             limits:
-              memory: 64Mi
+              memory: 256Mi
+            requests:
+              cpu: 250m
+              memory: 160Mi
           volumeMounts:
             - name: data
               mountPath: /var/lib/quorumvip
+            - name: api-access
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
       containers:
         - name: agent
           image: ghcr.io/quorum-vip/quorum-vip:0.5.0
           imagePullPolicy: IfNotPresent
           args: [start]
+          # The operator shows the last line in the status of each VirtualIP that the failure affects.
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: HOST_IP
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: status.hostIP
             - name: QUORUMVIP_NODE_NAME
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: spec.nodeName
             - name: QUORUMVIP_DATA_DIR
               value: /var/lib/quorumvip
@@ -2454,6 +2551,14 @@ spec:
           hostPath:
             path: /var/lib/quorumvip
             type: DirectoryOrCreate
+        - name: api-access
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+                  expirationSeconds: 3600
+              - configMap:
+                  name: kube-root-ca.crt
         - name: cluster-secret
           secret:
             secretName: quorum-vip-cluster
@@ -2541,10 +2646,12 @@ spec:
             - name: QUORUMVIP_OPERATOR_NAMESPACE
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: metadata.namespace
             - name: QUORUMVIP_OPERATOR_IDENTITY
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: metadata.name
             - name: QUORUMVIP_OPERATOR_AGENT_SELECTOR
               value: "app.kubernetes.io/name=quorum-vip,app.kubernetes.io/component=agent"
@@ -2632,3 +2739,44 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+---
+# kubectl delete removes the operator at once, so nothing would finalize the VirtualIPs or correct their status. This policy refuses
+# the uninstallation while one exists. It comes last, because no policy can prevent its own deletion.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorum-vip-uninstall
+spec:
+  failurePolicy: Ignore
+  paramKind:
+    apiVersion: quorumvip.io/v1alpha1
+    kind: VirtualIP
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector:
+      matchLabels:
+        app.kubernetes.io/name: quorum-vip
+    resourceRules:
+      - apiGroups: ["", apiextensions.k8s.io, apps, rbac.authorization.k8s.io]
+        apiVersions: [v1]
+        operations: [DELETE]
+        resources: [namespaces, serviceaccounts, customresourcedefinitions, daemonsets, deployments, clusterroles, clusterrolebindings, roles, rolebindings]
+        scope: "*"
+  validations:
+    - expression: "!('quorumvip.io/off-the-wire' in params.metadata.?finalizers.orValue([]))"
+      messageExpression: >-
+        'the VirtualIP ' + params.metadata.name + ' still exists. Delete the Services that use quorum-vip, run "kubectl delete
+        virtualips --all", and then repeat this command. To keep quorum-vip instead, apply install.yaml again'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorum-vip-uninstall
+spec:
+  policyName: quorum-vip-uninstall
+  validationActions: [Deny]
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow

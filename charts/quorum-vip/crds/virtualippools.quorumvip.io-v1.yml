@@ -2,6 +2,8 @@
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata:
+  labels:
+    app.kubernetes.io/name: "quorum-vip"
   name: "virtualippools.quorumvip.io"
 spec:
   group: "quorumvip.io"
@@ -18,27 +20,21 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: ".status.addressSummary"
       name: "ADDRESSES"
-      priority: 0
       type: "string"
     - jsonPath: ".spec.autoAssign"
       name: "AUTO-ASSIGN"
-      priority: 0
       type: "boolean"
     - jsonPath: ".status.assigned"
       name: "ASSIGNED"
-      priority: 0
       type: "integer"
     - jsonPath: ".status.availableIPv4"
       name: "FREE-IPV4"
-      priority: 0
       type: "integer"
     - jsonPath: ".status.availableIPv6"
       name: "FREE-IPV6"
-      priority: 0
       type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
-      priority: 0
       type: "date"
     - jsonPath: ".status.conditions[?(@.type=='Accepted')].status"
       name: "ACCEPTED"

@@ -2,6 +2,8 @@
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata:
+  labels:
+    app.kubernetes.io/name: "quorum-vip"
   name: "virtualips.quorumvip.io"
 spec:
   group: "quorumvip.io"
@@ -18,31 +20,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: ".status.addressSummary"
       name: "ADDRESS"
-      priority: 0
       type: "string"
     - jsonPath: ".status.holder.node"
       name: "HOLDER"
-      priority: 0
       type: "string"
     - jsonPath: ".status.conditions[?(@.type=='Ready')].status"
       name: "READY"
-      priority: 0
       type: "string"
     - jsonPath: ".status.conditions[?(@.type=='QuorumAvailable')].status"
       name: "QUORUM"
-      priority: 0
       type: "string"
     - jsonPath: ".status.lastFailoverAt"
       name: "LAST-FAILOVER"
-      priority: 0
       type: "date"
     - jsonPath: ".status.quorum.survivesFailures"
       name: "SURVIVES"
-      priority: 0
       type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
-      priority: 0
       type: "date"
     - jsonPath: ".status.holder.interface"
       name: "INTERFACE"

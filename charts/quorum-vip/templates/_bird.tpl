@@ -37,6 +37,7 @@
     - name: HOST_IP
       valueFrom:
         fieldRef:
+          apiVersion: v1
           fieldPath: status.hostIP
   securityContext:
     {{- include "quorum-vip.birdSecurityContext" . | nindent 4 }}

@@ -33,7 +33,8 @@ spec:
       hostPID: true
       {{- end }}
       dnsPolicy: ClusterFirstWithHostNet
-      # It never asks the API server for anything.
+      serviceAccountName: {{ include "quorum-vip.fullname" . }}-agent
+      # Only the init container gets a token. The agent never uses the API server.
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: {{ .Values.agent.priorityClassName }}
@@ -65,11 +66,17 @@ spec:
           {{- toYaml . | nindent 10 }}
         {{- end }}
       initContainers:
-        # The kubelet makes the directory for root, and fsGroup does not apply to one of the node's.
+        # Sets aside the data of another Kubernetes cluster, and makes the agent the directory's owner.
         - name: data-directory
           image: {{ include "quorum-vip.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- if regexMatch "^v?0\\.[1-4]\\." (toString .Values.image.tag) }}
+          # Images before 0.5.0 can only change the owner.
           command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
+          {{- else }}
+          command: [/opt/quorumvip/bin/quorumvip-operator, prepare-data, --data-dir, /var/lib/quorumvip, --namespace, {{ .Release.Namespace | quote }}]
+          {{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             runAsNonRoot: false
             runAsUser: 0
@@ -78,16 +85,15 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-              add: [CHOWN]
+              add: [CHOWN, DAC_OVERRIDE]
           resources:
-            requests:
-              cpu: 10m
-              memory: 16Mi
-            limits:
-              memory: 64Mi
+            {{- toYaml .Values.agent.resources | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/quorumvip
+            - name: api-access
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
         {{- if .Values.bgp.peers }}
         {{- include "quorum-vip.birdContainers" . | nindent 8 }}
         {{- end }}
@@ -96,14 +102,18 @@ spec:
           image: {{ include "quorum-vip.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [start]
+          # The operator shows the last line in the status of each VirtualIP that the failure affects.
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: HOST_IP
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: status.hostIP
             - name: QUORUMVIP_NODE_NAME
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: spec.nodeName
             - name: QUORUMVIP_DATA_DIR
               value: /var/lib/quorumvip
@@ -224,6 +234,14 @@ spec:
           hostPath:
             path: {{ .Values.agent.dataDirectory }}
             type: DirectoryOrCreate
+        - name: api-access
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+                  expirationSeconds: 3600
+              - configMap:
+                  name: kube-root-ca.crt
         - name: cluster-secret
           secret:
             secretName: {{ include "quorum-vip.clusterSecret" . }}

@@ -80,10 +80,12 @@ spec:
             - name: QUORUMVIP_OPERATOR_NAMESPACE
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: metadata.namespace
             - name: QUORUMVIP_OPERATOR_IDENTITY
               valueFrom:
                 fieldRef:
+                  apiVersion: v1
                   fieldPath: metadata.name
             - name: QUORUMVIP_OPERATOR_AGENT_SELECTOR
               value: "app.kubernetes.io/name={{ include "quorum-vip.name" . }},app.kubernetes.io/component=agent"

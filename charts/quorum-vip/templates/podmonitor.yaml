@@ -33,6 +33,7 @@ spec:
       relabelings:
         - sourceLabels: [__meta_kubernetes_pod_node_name]
           targetLabel: node
+          action: replace
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

@@ -1,3 +1,34 @@
+# The rights of the agents' init container.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: quorum-vip-agent}
+rules:
+- apiGroups: [""]
+  resources: [namespaces]
+  resourceNames: [kube-system]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: quorum-vip-agent}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorum-vip-agent}
+subjects: [{kind: ServiceAccount, name: quorum-vip-agent, namespace: quorum-vip}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: quorum-vip-agent, namespace: quorum-vip}
+rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [quorum-vip-cluster]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: quorum-vip-agent, namespace: quorum-vip}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorum-vip-agent}
+subjects: [{kind: ServiceAccount, name: quorum-vip-agent, namespace: quorum-vip}]
+---
 # The operator's rights, all of them.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -55,6 +86,16 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch]
+- apiGroups: [apps]
+  resources: [daemonsets]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [namespaces]
+  resourceNames: [quorum-vip]
+  verbs: [get]
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [create]

@@ -97,8 +97,19 @@ class ChartTest {
         assertThat(pod.getAutomountServiceAccountToken()).isFalse();
         assertThat(pod.getHostPID()).isNull();
         Container owner = pod.getInitContainers().getFirst();
-        assertThat(owner.getSecurityContext().getCapabilities().getAdd()).containsExactly("CHOWN");
-        assertThat(owner.getCommand()).endsWith("/var/lib/quorumvip");
+        assertThat(owner.getSecurityContext().getCapabilities().getAdd()).containsExactly("CHOWN", "DAC_OVERRIDE");
+        assertThat(owner.getCommand()).contains("prepare-data", "/var/lib/quorumvip");
+        assertThat(agent.getVolumeMounts()).noneMatch(mount -> mount.getName().equals("api-access"));
+    }
+
+    @Test
+    void anImageOfAnEarlierReleaseGetsACommandThatItHas() {
+        PodSpec pod = Chart.render("image.tag=0.4.0")
+                .only(DaemonSet.class)
+                .getSpec()
+                .getTemplate()
+                .getSpec();
+        assertThat(pod.getInitContainers().getFirst().getCommand()).startsWith("/usr/bin/chown");
     }
 
     @Test
@@ -223,7 +234,7 @@ class ChartTest {
                         && variable.getValue().equals("example.org/room"));
     }
 
-    /** The end-to-end tests run the operator with these, and it fails where it lacks one. */
+    /** The end-to-end tests run the operator and the agents' init container with these. */
     @Test
     void operatorHasExactlyTheRightsThatItIsTestedWith() throws IOException {
         Rendered tested = new Rendered(Files.readString(Path.of("../e2e/src/main/resources/kube/rbac.yaml")));
@@ -235,8 +246,7 @@ class ChartTest {
         Map<String, List<PolicyRule>> rights = new TreeMap<>();
         rendered.all(ClusterRole.class)
                 .forEach(role -> rights.put(role.getMetadata().getName(), role.getRules()));
-        rendered.all(Role.class)
-                .forEach(role -> rights.put("in " + role.getMetadata().getNamespace(), role.getRules()));
+        rendered.all(Role.class).forEach(role -> rights.put(identity(role), role.getRules()));
         return rights;
     }
 
@@ -330,7 +340,7 @@ class ChartTest {
                 "operator.podDisruptionBudget.enabled=true",
                 "operator.serviceAccount.name=mine");
         assertThat(rendered.all(PodDisruptionBudget.class)).isEmpty();
-        assertThat(rendered.all(ServiceAccount.class)).isEmpty();
+        assertThat(rendered.only(ServiceAccount.class).getMetadata().getName()).isEqualTo("quorum-vip-agent");
         assertThat(Chart.render("operator.podDisruptionBudget.enabled=true").all(PodDisruptionBudget.class))
                 .hasSize(1);
     }

@@ -8,8 +8,13 @@ import dev.quorumvip.kubetesting.Kubectl;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +29,9 @@ class InstallationIT {
 
     private static final String CRDS = "crd/virtualips.quorumvip.io crd/virtualippools.quorumvip.io";
 
+    /** The API server looks for the new kind of a policy's parameters every 30 s. */
+    private static final Duration POLICY_LOADED = Duration.ofMinutes(2);
+
     private static String kubectl(String arguments) {
         return KUBE.server().kubectl().run(arguments.split(" ", -1));
     }
@@ -31,6 +39,21 @@ class InstallationIT {
     private static void apply(String yaml) {
         Kubectl.Outcome outcome = KUBE.server().kubectl().attempt(yaml, "apply", "-f", "-");
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
+    }
+
+    /** Admission reads policies and namespaces from caches. */
+    private static void awaitExitCode(int code, String input, String arguments) {
+        long began = System.nanoTime();
+        while (true) {
+            Kubectl.Outcome outcome = KUBE.server().kubectl().attempt(input, arguments.split(" ", -1));
+            if (outcome.exitCode() == code) {
+                return;
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .as(outcome.output())
+                    .isLessThan(POLICY_LOADED);
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+        }
     }
 
     private static void awaitCrds() {
@@ -45,6 +68,8 @@ class InstallationIT {
     /** Other classes use the same server. */
     @AfterEach
     void uninstall() {
+        kubectl(
+                "delete --ignore-not-found validatingadmissionpolicybinding,validatingadmissionpolicy quorum-vip-uninstall");
         kubectl("delete serviceaccount,clusterrole,clusterrolebinding,role,rolebinding,daemonset,deployment"
                 + " --all-namespaces --selector=app.kubernetes.io/instance=" + Chart.RELEASE);
     }
@@ -96,6 +121,81 @@ class InstallationIT {
 
         assertThat(kubectl("drain only --force --delete-emptydir-data --timeout=30s"))
                 .contains("node/only drained");
+    }
+
+    @Test
+    void installYamlIsNotDeletedWhileAVirtualIpNeedsTheOperator() throws IOException {
+        // A namespace of its own: without controllers, a deleted one stays for ever.
+        String manifest = Files.readString(InstallManifestTest.DIRECTORY.resolve("install.yaml"))
+                .replace("namespace: quorum-vip\n", "namespace: deleted\n")
+                .replaceFirst("\n  name: quorum-vip\n", "\n  name: deleted\n");
+        apply(manifest);
+        awaitCrds();
+        apply("""
+                apiVersion: quorumvip.io/v1alpha1
+                kind: VirtualIP
+                metadata: {name: web, finalizers: [quorumvip.io/off-the-wire]}
+                spec: {addresses: [192.0.2.5/24]}
+                """);
+        Kubectl kubectl = KUBE.server().kubectl();
+        awaitExitCode(1, "", "delete namespace deleted --dry-run=server");
+
+        Kubectl.Outcome refused = kubectl.attempt(manifest, "delete", "-f", "-");
+
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.output()).contains("the VirtualIP web still exists", "kubectl delete virtualips --all");
+        assertThat(refused.output().lines().filter(line -> !line.startsWith("Error from server (Forbidden)")))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("validatingadmissionpolicy"));
+
+        apply(manifest);
+        kubectl("delete virtualips --all --wait=false");
+        // As the operator does.
+        kubectl("patch virtualip web --type=merge --patch={\"metadata\":{\"finalizers\":null}}");
+        awaitExitCode(0, manifest, "delete --dry-run=server -f -");
+        Kubectl.Outcome deleted = kubectl.attempt(manifest, "delete", "--wait=false", "-f", "-");
+        assertThat(deleted.exitCode()).as(deleted.output()).isZero();
+        kubectl("wait --for=delete " + CRDS);
+    }
+
+    @Test
+    void theCommandsInTheNotesLetTheAgentsIntoANamespaceThatEnforcesBaseline() {
+        kubectl("create namespace baseline");
+        kubectl("label namespace baseline pod-security.kubernetes.io/enforce=baseline");
+        String notes = Chart.helm()
+                .install()
+                .withName(Chart.RELEASE)
+                .withNamespace("baseline")
+                .withKubeConfig(KUBE.server().adminKubeconfig())
+                .call()
+                .getOutput();
+        String agent = Serialization.asYaml(new PodBuilder()
+                .withNewMetadata()
+                .withName("agent")
+                .withNamespace("baseline")
+                .endMetadata()
+                .withSpec(KUBE.admin()
+                        .apps()
+                        .daemonSets()
+                        .inNamespace("baseline")
+                        .withName("quorum-vip-agent")
+                        .require()
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec())
+                .build());
+        assertThat(KUBE.server()
+                        .kubectl()
+                        .attempt(agent, "create", "--dry-run=server", "-f", "-")
+                        .output())
+                .contains("violates PodSecurity");
+
+        notes.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("kubectl label") || line.contains("rollout restart"))
+                .forEach(line -> kubectl(line.substring("kubectl ".length())));
+
+        awaitExitCode(0, agent, "create --dry-run=server -f -");
     }
 
     @Test

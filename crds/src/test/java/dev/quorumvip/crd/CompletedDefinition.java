@@ -25,6 +25,8 @@ import java.util.Objects;
  *   <li>Each rule once: an annotation on a record's component is on its field and on its accessor, and the generator
  *       takes both.
  *   <li>Columns in the order of {@link Words#columns}; the generator sorts them by path.
+ *   <li>No {@code priority: 0}. The API server drops it, so a second field manager would get a conflict.
+ *   <li>The label by which the policy in {@code deploy/install.yaml} recognizes it.
  *   <li>The schemas of a pool's template, which are those of a VirtualIP's spec.
  *   <li>That there must be a spec, and what the whole is about.
  * </ul>
@@ -90,6 +92,7 @@ final class CompletedDefinition {
             template.getProperties()
                     .replaceAll((name, own) -> own.getDescription() == null ? field(original, name) : own);
         }
+        definition.getMetadata().setLabels(Map.of("app.kubernetes.io/name", "quorum-vip"));
         Words words =
                 Objects.requireNonNull(WORDS.get(definition.getSpec().getNames().getKind()));
         definition.getSpec().getVersions().forEach(version -> complete(version, words));
@@ -107,6 +110,9 @@ final class CompletedDefinition {
     private static void complete(CustomResourceDefinitionVersion version, Words words) {
         List<CustomResourceColumnDefinition> columns = new ArrayList<>(version.getAdditionalPrinterColumns());
         columns.sort(Comparator.comparingInt(column -> place(column.getName(), words.columns())));
+        columns.stream()
+                .filter(column -> Objects.equals(column.getPriority(), 0))
+                .forEach(column -> column.setPriority(null));
         version.setAdditionalPrinterColumns(columns);
         JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
         root.setRequired(List.of("spec"));

@@ -46,8 +46,7 @@ public record DaemonSetPreparation(
     public void prepare() throws IOException, InterruptedException {
         String stamp = stamp();
         if (data.origin().filter(origin -> origin.stamp().equals(stamp)).isEmpty()) {
-            Optional<Installation> installation =
-                    await(stamp, data.createdAt().isPresent() ? patience : Duration.ZERO);
+            Optional<Installation> installation = await(stamp, data.createdAt().isPresent() ? patience : Duration.ZERO);
             if (installation.isPresent()) {
                 ForeignData.setAside(data, installation.get(), wall.instant());
                 data.record(new AgentData.Origin(installation.get().uid(), stamp));
@@ -63,10 +62,9 @@ public record DaemonSetPreparation(
         @Override
         public boolean claims(AgentData data) throws IOException {
             Path file = data.path().resolve(MEMBERSHIP);
-            List<String> parts = Files.exists(file) ? List.of(Files.readString(file).split("\n", 2)) : List.of();
-            return parts.size() == 2
-                    && recorded.isPresent()
-                    && recorded.equals(field(parts.getLast(), "/clusterId"));
+            List<String> parts =
+                    Files.exists(file) ? List.of(Files.readString(file).split("\n", 2)) : List.of();
+            return parts.size() == 2 && recorded.isPresent() && recorded.equals(field(parts.getLast(), "/clusterId"));
         }
     }
 
@@ -109,7 +107,8 @@ public record DaemonSetPreparation(
 
     private static Optional<String> field(String json, String pointer) {
         try {
-            return Optional.ofNullable(new ObjectMapper().readTree(json).at(pointer).textValue());
+            return Optional.ofNullable(
+                    new ObjectMapper().readTree(json).at(pointer).textValue());
         } catch (IOException e) {
             return Optional.empty();
         }
