@@ -194,7 +194,13 @@ public final class TlsIdentity implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(POLL);
-                look();
+                try {
+                    look();
+                } catch (RuntimeException e) {
+                    // The program reports it. Renewed certificates must still be read.
+                    Thread self = Thread.currentThread();
+                    self.getUncaughtExceptionHandler().uncaughtException(self, e);
+                }
             }
         } catch (InterruptedException e) {
             // Closed.

@@ -8,6 +8,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -21,6 +23,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.quorumvip.agent.app.node.Agent;
 import dev.quorumvip.agent.elect.ElectLifecycle;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
@@ -28,6 +31,11 @@ import dev.quorumvip.agent.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
 /**
@@ -240,6 +248,14 @@ class ArchitectureTest {
             .orShould()
             .dependOnClassesThat()
             .resideInAPackage("java.util.concurrent..");
+
+    /** {@link Threads} decides what an exception does. An executor may be created with one of its factories. */
+    @ArchTest
+    static final ArchRule onlyThreadsCreatesThreads = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Threads.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe("creates a thread", ArchitectureTest::createsThread));
 
     @ArchTest
     static final ArchRule theCoreDoesNoInputOrOutput = noClasses()
@@ -485,6 +501,31 @@ class ArchitectureTest {
                 "are in consensus, other than " + List.of(allowed),
                 type -> type.getPackageName().equals(Consensus.class.getPackageName())
                         && Stream.of(allowed).noneMatch(type::isEquivalentTo));
+    }
+
+    private static boolean createsThread(JavaAccess<?> access) {
+        if (!(access.getTarget() instanceof CodeUnitAccessTarget target)) {
+            return false;
+        }
+        JavaClass owner = target.getOwner();
+        String name = target.getName();
+        boolean constructor = name.equals("<init>");
+        List<String> parameters = target.getRawParameterTypes().stream()
+                .map(JavaClass::getSimpleName)
+                .toList();
+        if (owner.isAssignableTo(Thread.class)) {
+            return constructor
+                    || Set.of("ofPlatform", "ofVirtual", "startVirtualThread").contains(name);
+        } else if (owner.isEquivalentTo(Executors.class)) {
+            return name.contains("Scheduled") || (!name.equals("callable") && !parameters.contains("ThreadFactory"));
+        } else if (owner.isEquivalentTo(ThreadPoolExecutor.class)) {
+            return constructor && !parameters.contains("ThreadFactory");
+        } else if (owner.isEquivalentTo(CompletableFuture.class)) {
+            return name.endsWith("Async") && !parameters.contains("Executor");
+        }
+        return constructor
+                && Stream.of(ScheduledThreadPoolExecutor.class, ForkJoinPool.class, java.util.Timer.class)
+                        .anyMatch(owner::isEquivalentTo);
     }
 
     private static ArchCondition<JavaCodeUnit> catchEverything() {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import dev.quorumvip.log.RepeatLimit;
 import org.slf4j.LoggerFactory;
 
 /** Sends the logs to standard error. The level is that of our own loggers; the libraries stay at WARN. */
@@ -34,6 +35,7 @@ final class OperatorLogSetup {
         stderr.setContext(context);
         stderr.setTarget("System.err");
         stderr.setEncoder(encoder);
+        stderr.addFilter(new RepeatFilter(new RepeatLimit(System::nanoTime)));
         stderr.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,8 +25,8 @@ final class LogQueue extends OutputStream {
 
     private static final Duration DRAIN_WITHIN = Duration.ofSeconds(1);
 
-    private final Executor writer = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("log").factory());
+    private final Executor writer =
+            Executors.newSingleThreadExecutor(Threads.worker("log").factory());
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong droppedLines = new AtomicLong();
 

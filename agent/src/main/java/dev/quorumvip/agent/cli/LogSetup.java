@@ -15,6 +15,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.runtime.MemberNames;
+import dev.quorumvip.log.RepeatLimit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -85,6 +86,7 @@ public final class LogSetup {
         stderr.setEncoder(encoder);
         stderr.setOutputStream(out);
         stderr.addFilter(new LineFilter());
+        stderr.addFilter(new RepeatFilter(new RepeatLimit(System::nanoTime)));
         stderr.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.api.EventList;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.Json;
@@ -31,7 +32,7 @@ final class Preload {
         if (response == null) {
             return;
         }
-        Thread.ofPlatform().name("preload").daemon().start(() -> {
+        Threads.worker("preload").start(() -> {
             AgentClient.preload();
             // With '-o json', most commands print the response without parsing it.
             if (!args.contains("json")) {

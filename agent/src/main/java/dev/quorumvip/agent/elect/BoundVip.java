@@ -17,6 +17,7 @@ import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.runtime.CloseStack;
+import dev.quorumvip.agent.runtime.Inbox;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
@@ -49,6 +50,7 @@ final class BoundVip implements AutoCloseable {
     private final RtnlLinkTable links;
     private final HoldTiming timing;
     private final VipHold hold;
+    private final Inbox<NetworkEvent> inbox = new Inbox<>(new NetworkEvent.Resync(), this::observeSoon);
     private volatile Consumer<Runnable> loop = work -> {};
 
     /** Removes what an earlier run has left, and sets up the kernel fence. */
@@ -116,7 +118,7 @@ final class BoundVip implements AutoCloseable {
             RtnlNetworkEvents events = resources.add(new RtnlNetworkEvents());
             events.start(event -> {
                 if (concerns(event)) {
-                    loop.accept(() -> hold.observe(event));
+                    inbox.add(event);
                 }
             });
             // There were no events for earlier changes.
@@ -124,6 +126,10 @@ final class BoundVip implements AutoCloseable {
         } catch (IOException e) {
             throw new ElectStartException("cannot watch the interfaces of this machine: " + e.getMessage(), e);
         }
+    }
+
+    private void observeSoon() {
+        loop.accept(() -> inbox.take().forEach(hold::observe));
     }
 
     private boolean concerns(NetworkEvent event) {

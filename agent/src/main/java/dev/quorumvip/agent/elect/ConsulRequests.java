@@ -9,6 +9,7 @@ import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
 import dev.quorumvip.agent.elect.election.ElectionEvent;
 import dev.quorumvip.agent.elect.election.ElectionRules;
+import dev.quorumvip.agent.runtime.Threads;
 import java.net.URI;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -221,7 +222,7 @@ final class ConsulRequests {
     }
 
     private Thread background(String name, Task task) {
-        return Thread.ofVirtual().name(name).start(() -> {
+        return Threads.task(name).start(() -> {
             try {
                 task.run();
             } catch (InterruptedException e) {

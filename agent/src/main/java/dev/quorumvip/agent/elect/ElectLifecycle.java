@@ -11,6 +11,8 @@ import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.runtime.CloseStack;
+import dev.quorumvip.agent.runtime.StopHook;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.runtime.metrics.ElectMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -52,23 +54,22 @@ public final class ElectLifecycle {
     }
 
     /**
-     * Runs in the foreground. After a signal, exits the process with status 0 instead of returning.
+     * Runs in the foreground. After a signal, the process exits with status 0.
      *
      * @param halt exits the process without running shutdown hooks
      * @return the exit status if the elector could not start or has failed. The reason has been logged
      */
     public static int run(ElectConfig config, IntConsumer halt) {
-        return new ElectLifecycle(config, halt).run();
+        ElectLifecycle process = new ElectLifecycle(config, halt);
+        return new StopHook(process::stop, halt).run(process::run, process.resources::close);
     }
 
     private int run() {
-        Thread stopper = new Thread(this::stop, "stop");
-        Runtime.getRuntime().addShutdownHook(stopper);
+        // There is no status to report a failed task in, so it is only logged.
+        resources.add(Threads.supervise(this::fault, (thread, cause) -> {}));
         try {
-            Elector elector = start();
-            if (elector.ended().get()) {
-                // The shutdown hook exits the process after closing everything.
-                stopper.join();
+            if (start().ended().get()) {
+                return 0;
             }
         } catch (ElectStartException e) {
             LOG.atError().addKeyValue("reason", e.getMessage()).log("the elector cannot start");
@@ -76,12 +77,6 @@ public final class ElectLifecycle {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
             LOG.atError().setCause(e).log("stopping the elector because of an unexpected error");
-        }
-        try {
-            Runtime.getRuntime().removeShutdownHook(stopper);
-            resources.close();
-        } catch (IllegalStateException e) {
-            LOG.debug("a signal arrived while the program was ending");
         }
         return FAILED;
     }
@@ -161,8 +156,6 @@ public final class ElectLifecycle {
             }
         }
         resources.close();
-        // Otherwise the exit status would be 143, as if the signal had killed the process.
-        halt.accept(0);
     }
 
     /** Removes the VIP and exits. The service manager should restart the process. */
@@ -173,7 +166,7 @@ public final class ElectLifecycle {
         }
         BoundVip vip = boundVip.get();
         if (vip != null) {
-            vip.abandon();
+            Threads.attempt(vip::abandon);
         }
         LOG.atError().setCause(cause).log(what);
         halt.accept(FAILED);

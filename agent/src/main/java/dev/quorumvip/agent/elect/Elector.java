@@ -10,6 +10,7 @@ import dev.quorumvip.agent.elect.election.ElectionRules;
 import dev.quorumvip.agent.elect.hold.VipHold;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.net.rest.Probes;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.metrics.ElectMetrics;
 import dev.quorumvip.api.Readiness;
 import java.time.Duration;
@@ -71,8 +72,8 @@ final class Elector implements Probes, AutoCloseable {
         this.machine = new ElectionMachine(rules, random, clock.nanos());
         this.faults = faults;
         this.heartbeat = opener.heartbeat();
-        this.loop = new ScheduledThreadPoolExecutor(
-                1, work -> new Thread(work, "elect"), new ThreadPoolExecutor.DiscardPolicy());
+        this.loop = Threads.scheduler("elect");
+        this.loop.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.loop.setRemoveOnCancelPolicy(true);
         this.loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.pulse = clock.nanos();

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -22,13 +23,12 @@ public record SocketConnector(InetAddress source) implements PortWatch.Connector
     @Override
     public CompletableFuture<Boolean> connects(ClusterAddress to) {
         return CompletableFuture.supplyAsync(
-                () -> connect(to, PortWatch.ROUND, false), Thread.ofVirtual().name("port-test")::start);
+                () -> connect(to, PortWatch.ROUND, false), Threads.task("port-test")::start);
     }
 
     @Override
     public CompletableFuture<Boolean> answers(ClusterAddress to) {
-        return CompletableFuture.supplyAsync(
-                () -> connect(to, AT_ONCE, true), Thread.ofVirtual().name("port-test")::start);
+        return CompletableFuture.supplyAsync(() -> connect(to, AT_ONCE, true), Threads.task("port-test")::start);
     }
 
     private boolean connect(ClusterAddress to, Duration timeout, boolean ifRefused) {

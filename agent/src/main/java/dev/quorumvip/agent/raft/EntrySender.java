@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -270,7 +271,7 @@ final class EntrySender extends LogAppenderBase {
      */
     private static <T> T interruptibly(Supplier<T> call) throws InterruptedException {
         FutureTask<T> task = new FutureTask<>(call::get);
-        Thread.ofVirtual().name("raft-sender-call").start(task);
+        Threads.task("raft-sender-call").start(task);
         try {
             return task.get();
         } catch (ExecutionException e) {

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
 import dev.quorumvip.agent.runtime.log.RaftChangeException.Reason;
@@ -49,8 +50,8 @@ final class GroupChanges implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     // Ratis handles some of these calls on the caller's thread and may wait for locks.
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("raft-change-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Threads.task("raft-change").factory());
 
     GroupChanges(RatisConfig config, LocalPeer local) {
         this.local = local;

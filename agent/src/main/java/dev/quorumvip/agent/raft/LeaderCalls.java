@@ -2,6 +2,7 @@ package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.UnknownEntryException;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
@@ -38,8 +39,8 @@ final class LeaderCalls implements AutoCloseable {
     final LocalPeer local;
     final Duration timeout;
     final Duration attemptTimeout;
-    final ExecutorService threads = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("raft-call-", 0).factory());
+    final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Threads.task("raft-call").factory());
 
     private final AtomicLong callIds = new AtomicLong();
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);

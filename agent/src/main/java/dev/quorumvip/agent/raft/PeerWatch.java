@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -50,8 +50,7 @@ final class PeerWatch implements AutoCloseable {
     private final QuietSnapshots snapshots;
     private final StuckLog stuck = new StuckLog();
     private final long stallNanos;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("raft-watch").factory());
+    private final ScheduledExecutorService thread = Threads.scheduler("raft-watch");
 
     private long lookedAt = System.nanoTime();
     private long watched;

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.io.IOException;
@@ -207,7 +208,7 @@ public final class RatisConsensus implements Consensus {
         }
         // Start one election at a time: each needs Ratis' lock, and may block on it while the disk hangs.
         if (startsElection.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("raft-election").start(() -> startElection(timeouts));
+            Threads.task("raft-election").start(() -> startElection(timeouts));
         }
         return silence;
     }
@@ -325,7 +326,7 @@ public final class RatisConsensus implements Consensus {
         now.changes().close();
         now.calls().close();
         now.peer().rpc().service().finishInstallation();
-        return Thread.ofPlatform().daemon().name("raft-close").start(() -> {
+        return Threads.worker("raft-close").start(() -> {
             try {
                 now.peer().close();
             } catch (IOException | RuntimeException e) {

@@ -44,6 +44,9 @@ public final class AgentLoop implements AutoCloseable {
     /** The longest sleep while a task is waiting {@linkplain #whenAwakeAfter for the loop to wake up}. */
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(250);
 
+    /** Keeps a lasting failure from using a whole CPU. */
+    private static final Duration BEFORE_RESTART = Duration.ofSeconds(1);
+
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final Queue<Runnable> urgent = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Timer.EARLIEST_FIRST);
@@ -56,11 +59,12 @@ public final class AgentLoop implements AutoCloseable {
     private final Thread thread;
     private final long origin;
     private volatile boolean closed;
+    private volatile @Nullable Runnable restart;
     private Optional<Duration> waited = Optional.empty();
 
     /** @param faults receives any exception from a task. The loop's state may be inconsistent after that */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults) {
-        this(name, clock, faults, Thread::new);
+        this(name, clock, faults, Threads.essential(name).factory());
     }
 
     /** @param threads creates the loop's thread */
@@ -74,6 +78,14 @@ public final class AgentLoop implements AutoCloseable {
 
     public void start() {
         thread.start();
+    }
+
+    /**
+     * Lets the loop continue after a task has failed. It then discards all timers and queued tasks, pauses, and runs {@code work},
+     * which must replace the state that the tasks use, including each {@link Alarm}.
+     */
+    public void restartWith(Runnable work) {
+        restart = work;
     }
 
     /** Whether the loop was started and has not ended. */
@@ -237,12 +249,26 @@ public final class AgentLoop implements AutoCloseable {
 
     private void run() {
         try {
+            runUntilFailure(() -> {});
+            for (Runnable again = restart; again != null && !closed; again = restart) {
+                Thread.sleep(BEFORE_RESTART);
+                List.of(queue, urgent, completions, timers, patient).forEach(Queue::clear);
+                // Signals that were raised meanwhile have lost their wake-up.
+                wakeUp();
+                runUntilFailure(again);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void runUntilFailure(Runnable first) throws InterruptedException {
+        try {
+            first.run();
             while (!closed) {
                 turn(queue.poll(untilNextTimer(), TimeUnit.NANOSECONDS));
                 catchUp();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             faults.accept(e);
         }

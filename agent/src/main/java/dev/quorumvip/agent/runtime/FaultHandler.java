@@ -46,8 +46,8 @@ public final class FaultHandler {
             awaitEnd();
             return;
         }
-        stopLoop.run();
-        removeAddresses.accept(cause::addSuppressed);
+        Threads.attempt(stopLoop);
+        Threads.attempt(() -> removeAddresses.accept(cause::addSuppressed));
         LOG.atError().addKeyValue("reason", cause.getMessage()).setCause(cause).log(what);
         try {
             exit.accept(cause instanceof AgentStartException known ? known.exitStatus() : EXIT_STATUS);

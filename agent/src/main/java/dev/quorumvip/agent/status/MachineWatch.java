@@ -60,11 +60,16 @@ public final class MachineWatch {
     private void look() {
         cluster.get().ifPresent(member -> member.holder().knownVips().ifPresent(known -> choose(member, known)));
         setup.background().execute(() -> {
-            List<Diagnostic> examined = examine();
-            loop.deliver(() -> {
-                cluster.get().ifPresent(member -> member.tellFindings(own.shared(examined)));
-                loop.whenAwakeAfter(INTERVAL, this::look);
-            });
+            List<Diagnostic> examined = new ArrayList<>();
+            try {
+                examined.addAll(examine());
+            } finally {
+                // After an exception, the other findings are still sent. One of them will report it.
+                loop.deliver(() -> {
+                    cluster.get().ifPresent(member -> member.tellFindings(own.shared(examined)));
+                    loop.whenAwakeAfter(INTERVAL, this::look);
+                });
+            }
         });
     }
 

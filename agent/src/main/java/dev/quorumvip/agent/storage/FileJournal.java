@@ -7,6 +7,7 @@ import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.LeaseWork;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.local.Journal;
 import java.time.Duration;
@@ -40,8 +41,8 @@ public final class FileJournal implements Journal, AutoCloseable {
     private final Consumer<Throwable> faults;
     private final Waiting waiting = new Waiting();
     private final AtomicReference<@Nullable Collection<HeldVip>> newestBound = new AtomicReference<>();
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("journal").daemon().factory());
+    private final ExecutorService writer =
+            Executors.newSingleThreadExecutor(Threads.essential("journal").factory());
 
     /**
      * @param written is given the duration of each write, including fsync

@@ -47,6 +47,22 @@ class LogSetupTest {
     }
 
     @Test
+    void repeatedErrorsAreLimitedButTransitionsAreNot() {
+        apply(LogFormat.TEXT, Level.INFO);
+
+        for (int i = 0; i < 100; i++) {
+            ours().atWarn().addKeyValue("vip", "web").log("cannot bind");
+            ours().info("bound");
+        }
+        ours().atWarn().addKeyValue("vip", "db").log("cannot bind");
+
+        List<String> lines = lines();
+        assertThat(lines).filteredOn(line -> line.contains("vip=\"web\"")).hasSize(5);
+        assertThat(lines).filteredOn(line -> line.contains(" INFO ")).hasSize(100);
+        assertThat(lines.getLast()).endsWith("cannot bind vip=\"db\" suppressed=\"95\"");
+    }
+
+    @Test
     void membersAppearByName() {
         apply(LogFormat.TEXT, Level.INFO);
         NodeId known = new NodeId(7100000000000L);

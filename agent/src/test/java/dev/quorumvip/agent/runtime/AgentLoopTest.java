@@ -60,6 +60,24 @@ class AgentLoopTest {
     }
 
     @Test
+    void restartsAfterAFailureWithoutItsOldTimers() throws Exception {
+        CountDownLatch restarted = new CountDownLatch(1);
+        AtomicInteger oldTimers = new AtomicInteger();
+        loop.restartWith(restarted::countDown);
+        loop.start();
+        loop.offer(() -> {
+            loop.after(Duration.ZERO, oldTimers::incrementAndGet);
+            throw new IllegalStateException("a bug");
+        });
+
+        restarted.await();
+        turn();
+
+        assertThat(faults).singleElement().isInstanceOf(IllegalStateException.class);
+        assertThat(oldTimers).hasValue(0);
+    }
+
+    @Test
     void urgentWorkOvertakesAFullQueue() throws Exception {
         AtomicInteger done = new AtomicInteger();
         fill(done::incrementAndGet);

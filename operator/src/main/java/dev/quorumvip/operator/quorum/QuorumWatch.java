@@ -8,7 +8,6 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.SightingStatus;
 import dev.quorumvip.api.VipStatus;
-import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
@@ -198,13 +197,10 @@ public final class QuorumWatch extends Loop {
     }
 
     private void ask(AgentPod agent) {
-        Thread.ofVirtual().name("agent-ask").start(() -> {
-            try {
-                signals.add(new Signal.Stood(agent, agents.to(agent).standing()));
-            } catch (AgentCallException e) {
-                signals.add(new Signal.Silent(agent, String.valueOf(e.getMessage())));
-            }
-        });
+        AgentCalls.start(
+                "agent-ask",
+                () -> signals.add(new Signal.Stood(agent, agents.to(agent).standing())),
+                why -> signals.add(new Signal.Silent(agent, why)));
     }
 
     private void chooseSource(long now) {

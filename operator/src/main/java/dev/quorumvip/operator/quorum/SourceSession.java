@@ -82,7 +82,8 @@ final class SourceSession implements AutoCloseable {
     void follow(Optional<String> after, long now) {
         if (!following && now - followAt >= 0) {
             following = true;
-            Thread.ofVirtual().name("agent-events").start(() -> followNow(after));
+            AgentCalls.start(
+                    "agent-events", () -> followNow(after), why -> loop.accept(new Signal.StreamEnded(number, why)));
         }
     }
 
@@ -133,11 +134,11 @@ final class SourceSession implements AutoCloseable {
             allWanted = false;
             wanted.clear();
             pollAt = now + POLL.toNanos();
-            Thread.ofVirtual().name("agent-read").start(this::readAll);
+            startRead(() -> loop.accept(new Signal.Read(number, api.status())));
         } else {
             Set<String> names = Set.copyOf(wanted);
             wanted.clear();
-            Thread.ofVirtual().name("agent-read").start(() -> readSome(names));
+            startRead(() -> readSome(names));
         }
     }
 
@@ -167,28 +168,19 @@ final class SourceSession implements AutoCloseable {
         };
     }
 
-    private void readAll() {
-        try {
-            loop.accept(new Signal.Read(number, api.status()));
-        } catch (AgentCallException e) {
-            loop.accept(new Signal.ReadFailed(number, String.valueOf(e.getMessage())));
-        }
+    private void startRead(AgentCalls.Call read) {
+        AgentCalls.start("agent-read", read, why -> loop.accept(new Signal.ReadFailed(number, why)));
     }
 
-    private void readSome(Set<String> names) {
-        try {
-            Map<String, Optional<VipStatus>> read = new HashMap<>();
-            for (String name : names) {
-                read.put(name, api.vip(name));
-            }
-            loop.accept(new Signal.ReadSome(number, read));
-        } catch (AgentCallException e) {
-            loop.accept(new Signal.ReadFailed(number, String.valueOf(e.getMessage())));
+    private void readSome(Set<String> names) throws AgentCallException {
+        Map<String, Optional<VipStatus>> read = new HashMap<>();
+        for (String name : names) {
+            read.put(name, api.vip(name));
         }
+        loop.accept(new Signal.ReadSome(number, read));
     }
 
-    private void followNow(Optional<String> after) {
-        String why = "the agent closed the stream";
+    private void followNow(Optional<String> after) throws AgentCallException {
         try (EventSubscription events = api.follow(after)) {
             stream.set(events);
             Optional<ClusterEvent> event = closed ? Optional.empty() : events.next();
@@ -196,11 +188,9 @@ final class SourceSession implements AutoCloseable {
                 loop.accept(new Signal.Happened(number, event.get()));
                 event = events.next();
             }
-        } catch (AgentCallException e) {
-            why = String.valueOf(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        loop.accept(new Signal.StreamEnded(number, why));
+        loop.accept(new Signal.StreamEnded(number, "the agent closed the stream"));
     }
 }

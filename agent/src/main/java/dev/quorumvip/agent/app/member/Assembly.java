@@ -9,6 +9,7 @@ import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Inbox;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
@@ -36,12 +37,14 @@ public final class Assembly {
     private final Host host;
     private final AgentLoop loop;
     private final AgentParts parts;
+    private final Inbox<NetworkEvent> networkEvents;
     private volatile Receiver receiver = this::passToMember;
     private volatile @Nullable ClusterMember member;
 
     public Assembly(Host host, MemberSettings settings) {
         this.host = host;
         this.loop = host.loop();
+        this.networkEvents = new Inbox<>(new NetworkEvent.Resync(), loop.signal(this::deliverNetworkEvents)::raise);
         AgentMetrics metrics = host.metrics();
         Host.Kernel kernel = host.kernel();
         Host.Programs programs = host.programs();
@@ -133,7 +136,14 @@ public final class Assembly {
 
     /** Queues a change of an interface or address. Thread-safe. */
     public void observe(NetworkEvent event) {
-        loop.deliver(() -> member().ifPresent(in -> in.holder().observe(event)));
+        networkEvents.add(event);
+    }
+
+    private void deliverNetworkEvents() {
+        networkEvents
+                .take()
+                .forEach(event ->
+                        loop.deliver(() -> member().ifPresent(in -> in.holder().observe(event))));
     }
 
     /** Queues a change of a VIP's health on this node. Thread-safe. */

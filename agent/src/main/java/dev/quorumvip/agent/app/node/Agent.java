@@ -48,9 +48,11 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.runtime.DiskLatency;
+import dev.quorumvip.agent.runtime.FailedTasks;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.StandIn;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
@@ -186,6 +188,7 @@ public final class Agent implements AutoCloseable {
             resources.add(() -> Optional.ofNullable(announcer).ifPresent(Announcer::close));
             Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
             AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, threads));
+            resources.add(Threads.supervise(faults::fault, new FailedTasks(owner, findings)::report));
             StandIn standIn = resources.add(new StandIn(owner, loopFailed, threads));
             loop = owner;
             metrics.watchQueue("agent", owner::depth);
@@ -415,17 +418,11 @@ public final class Agent implements AutoCloseable {
                 () -> Stream.concat(datagrams.problems().recent().stream(), port.problems().stream())
                         .toList(),
                 KernelSettings.ofThisMachine(),
-                work -> Thread.ofVirtual().name("findings").start(work));
+                work -> Threads.task("findings").start(work));
     }
 
     private Host.Tcp tcp(List<StaleAddresses.Recorded> leftovers) {
-        AgentLoop connections = new AgentLoop(
-                "connections",
-                clock,
-                e -> LOG.atError()
-                        .setCause(e)
-                        .log("the agent can no longer reset connections when a VIP moves: restart the agent"),
-                work -> Thread.ofPlatform().daemon().unstarted(work));
+        AgentLoop connections = new AgentLoop("connections", clock, Threads::taskFailed);
         return new Host.Tcp(
                 new SocketConnector(config.bindCluster().ip()),
                 new ClientConnections.Ports(new LinuxConnectionTable(), leftovers, connections, connections::start));

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.linux.process.ReloadSignal;
 import dev.quorumvip.agent.linux.process.ServiceManager;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.StopHook;
 import dev.quorumvip.agent.storage.StorageException;
 import java.io.IOException;
 import java.util.Optional;
@@ -35,21 +36,21 @@ public final class AgentLifecycle {
         LiveConfig config = new LiveConfig(first);
         AgentLifecycle process = new AgentLifecycle(new Agent(config, halt));
         ReloadSignal.handle(() -> process.reload(source));
-        Thread stopper = new Thread(() -> stop(process.agent, halt), "stop");
-        Runtime.getRuntime().addShutdownHook(stopper);
+        return new StopHook(process::stop, halt).run(() -> process.serve(config, halt), () -> process.agent.close());
+    }
+
+    private int serve(LiveConfig config, IntConsumer halt) {
         try {
             while (true) {
-                process.agent.start();
+                agent.start();
                 ready();
-                process.agent.awaitRestart();
+                agent.awaitRestart();
                 LOG.info("restarting as a new node");
-                process.agent.close();
-                process.agent = new Agent(config, halt);
+                agent.close();
+                agent = new Agent(config, halt);
             }
         } catch (AgentStartException | StorageException e) {
             LOG.atError().addKeyValue("reason", e.getMessage()).log("the agent cannot start");
-            process.agent.close();
-            forget(stopper);
             return e instanceof AgentStartException known ? known.exitStatus() : FaultHandler.EXIT_STATUS;
         }
     }
@@ -79,19 +80,8 @@ public final class AgentLifecycle {
         }
     }
 
-    /** Removes the shutdown hook, which would close the agent again and log that it was told to stop. */
-    private static void forget(Thread stopper) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(stopper);
-        } catch (IllegalStateException e) {
-            LOG.debug("stop requested during a failed start");
-        }
-    }
-
-    private static void stop(Agent agent, IntConsumer halt) {
+    private void stop() {
         LOG.info("stopping: releasing this node's VIPs");
         agent.close();
-        // Without this the JVM would end with status 143, as if the signal had killed it.
-        halt.accept(0);
     }
 }

@@ -26,6 +26,7 @@ import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.NodeSetup;
@@ -116,7 +117,7 @@ final class NodeLifecycle implements NodeHost {
                 1,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().name(name).daemon().factory());
+                Threads.worker(name).factory());
     }
 
     /** Completes when the agent has to be closed and started again, as a new node. */

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.runtime.Threads;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -16,32 +17,40 @@ final class SecretWatch implements AutoCloseable {
     /** The same interval as for the certificates' files. */
     private static final Duration POLL = Duration.ofSeconds(10);
 
-    private final Thread thread;
+    private final ClusterSecret first;
+    private final Consumer<ClusterSecret> changed;
+    private final Thread thread = Threads.task("secret-file").unstarted(this::watch);
+    private ClusterSecret known;
 
     /** @param changed is given each new secret, on this watch's thread */
     SecretWatch(ClusterSecret secret, Consumer<ClusterSecret> changed) {
-        thread = Thread.ofVirtual().name("secret-file").unstarted(() -> watch(secret, changed));
+        this.first = secret;
+        this.known = secret;
+        this.changed = changed;
     }
 
     void start() {
         thread.start();
     }
 
-    private static void watch(ClusterSecret first, Consumer<ClusterSecret> changed) {
-        ClusterSecret known = first;
+    private void watch() {
         try {
             while (true) {
                 Thread.sleep(POLL);
-                ClusterSecret now = first.readAgain();
-                if (!now.equals(known)) {
-                    known = now;
-                    changed.accept(now);
-                    LOG.info("the cluster secret file has a new secret: both secrets are accepted, old and new, "
-                            + "until this agent is restarted");
-                }
+                Threads.attempt(this::look);
             }
         } catch (InterruptedException e) {
             // Closed.
+        }
+    }
+
+    private void look() {
+        ClusterSecret now = first.readAgain();
+        if (!now.equals(known)) {
+            changed.accept(now);
+            known = now;
+            LOG.info("the cluster secret file has a new secret: both secrets are accepted, old and new, "
+                    + "until this agent is restarted");
         }
     }
 

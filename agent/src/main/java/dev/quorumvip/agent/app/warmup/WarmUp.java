@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.warmup;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.RouteTable;
@@ -84,7 +85,7 @@ public final class WarmUp {
      */
     public static void begin(
             AddressTable addresses, RouteTable routes, Part frames, Optional<KernelFence> spare, MonotonicClock clock) {
-        Thread.ofPlatform().daemon().name("warm-up").start(() -> {
+        Threads.worker("warm-up").start(() -> {
             try {
                 frames.run();
                 if (spare.isPresent()) {

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.elect.config.TokenSource;
 import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.RootCause;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.tls.PemContext;
 import java.io.EOFException;
 import java.io.IOException;
@@ -45,7 +46,8 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
     private final TokenSource token;
     private final Optional<BasicAuth> auth;
     private final ConsulTlsFiles tls;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Threads.task("consul-http").factory());
     private final Map<String, HttpClient> clients = new HashMap<>();
 
     /** @param auth for a proxy in front of Consul */

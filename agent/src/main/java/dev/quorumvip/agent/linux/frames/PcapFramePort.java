@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.linux.frames;
 
 import dev.quorumvip.agent.runtime.StandIn;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
@@ -35,8 +36,7 @@ final class PcapFramePort implements FramePort {
         this.handle = handle;
         this.socket = Libpcap.socketOf(handle);
         this.listener = listener;
-        this.receiver =
-                Thread.ofPlatform().daemon().name("frames-" + interfaceName).unstarted(this::receive);
+        this.receiver = Threads.worker("frames-" + interfaceName).unstarted(this::receive);
     }
 
     void start() {
@@ -97,7 +97,7 @@ final class PcapFramePort implements FramePort {
         } catch (InterruptedException | NotOpenException e) {
             // This is how pcap4j reports breakLoop.
             log.atDebug().addKeyValue("interface", interfaceName).log("stopped receiving frames");
-        } catch (PcapNativeException e) {
+        } catch (PcapNativeException | RuntimeException e) {
             if (!closed) {
                 listener.onFailure(new FramePortException(
                         Reason.FAILED, interfaceName, "stopped receiving frames: " + e.getMessage(), e));
@@ -112,7 +112,7 @@ final class PcapFramePort implements FramePort {
         try {
             listener.onFrame(frame);
         } catch (RuntimeException e) {
-            log.atError().setCause(e).addKeyValue("interface", interfaceName).log("cannot process a received frame");
+            Threads.taskFailed(e);
         }
     }
 

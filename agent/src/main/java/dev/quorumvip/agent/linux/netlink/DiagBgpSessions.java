@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.netlink;
 
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.connection.ConnectionTable.Socket;
 import dev.quorumvip.agent.serving.route.BgpPeer;
 import dev.quorumvip.agent.serving.route.BgpPeers;
@@ -46,8 +47,8 @@ public final class DiagBgpSessions implements BgpSessions, AutoCloseable {
 
     private static final String WHAT = "list BGP connections";
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("bgp-sessions").daemon().factory());
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Threads.worker("bgp-sessions").factory());
 
     private final BgpPeers peers;
     private final Set<Integer> ports = new TreeSet<>(Set.of(BgpPeers.PORT));

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.netlink;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,7 +69,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
             opened.dropOwnAdditions();
         }
         socket = opened;
-        thread = Thread.ofPlatform().daemon().name("network-events").start(() -> run(opened, listener));
+        thread = Threads.essential("network-events").start(() -> run(opened, listener));
     }
 
     @Override
@@ -166,14 +167,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
     }
 
     private static void tell(Consumer<? super NetworkEvent> listener, NetworkEvent event) {
-        try {
-            listener.accept(event);
-        } catch (RuntimeException e) {
-            log.atError()
-                    .setCause(e)
-                    .addKeyValue("event", event)
-                    .log("the agent had an internal error while handling a network event");
-        }
+        Threads.attempt(() -> listener.accept(event));
     }
 
     /** The event for a notification; empty if it is about something else. */

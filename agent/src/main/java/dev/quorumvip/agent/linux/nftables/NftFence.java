@@ -5,6 +5,7 @@ import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,12 +121,7 @@ public final class NftFence implements KernelFence {
             Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
             NftFence fence = connect(table, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(
-                    fence.create(ipv6),
-                    table,
-                    ruleset,
-                    Executors.newSingleThreadScheduledExecutor(
-                            Thread.ofPlatform().name("fence").daemon().factory()));
+            FenceWatch watch = new FenceWatch(fence.create(ipv6), table, ruleset, Threads.scheduler("fence"));
             fence.watch = watch;
             watch.start();
             return fence;

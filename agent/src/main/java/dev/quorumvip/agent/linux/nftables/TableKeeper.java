@@ -2,10 +2,10 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.runtime.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +47,9 @@ abstract class TableKeeper<T> implements AutoCloseable {
     /** The worker's: what the tables do. */
     private T there;
 
+    /** The worker's: whether the last write or removal has failed, for any reason. */
+    private boolean unfinished;
+
     /**
      * @param fence the name of this agent's other tables
      * @param thread what the worker is called, and how the names of the tables end
@@ -54,8 +57,14 @@ abstract class TableKeeper<T> implements AutoCloseable {
      * @param nothing for which there are to be no tables
      */
     TableKeeper(String fence, String thread, String complaint, T nothing) throws NetlinkException {
+        this(NftChannel.open(fence + "_" + thread), fence, thread, complaint, nothing);
+    }
+
+    /** @param kernel is closed by this keeper */
+    TableKeeper(NftTransactions kernel, String fence, String thread, String complaint, T nothing)
+            throws NetlinkException {
         this.table = fence + "_" + thread;
-        this.kernel = NftChannel.open(table);
+        this.kernel = kernel;
         try {
             this.ruleset = new Ruleset();
         } catch (NetlinkException e) {
@@ -94,15 +103,14 @@ abstract class TableKeeper<T> implements AutoCloseable {
         }
     }
 
-    /** Has the tables do this from now on. Returns at once. */
+    /** Sets the content of the tables, without waiting for the write. */
     final synchronized void keep(T content) {
         if (content.equals(wanted)) {
             return;
         }
         wanted = content;
         if (worker == null) {
-            worker = Executors.newSingleThreadScheduledExecutor(
-                    task -> Thread.ofPlatform().name(thread).daemon().unstarted(task));
+            worker = Threads.scheduler(thread);
             var unused =
                     worker.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -118,7 +126,9 @@ abstract class TableKeeper<T> implements AutoCloseable {
     public void close() {
         keep(nothing);
         ScheduledExecutorService last = worker();
-        if (last != null) {
+        if (last != null && !last.isShutdown()) {
+            // Repeats a removal that has failed.
+            last.execute(this::look);
             last.shutdown();
             try {
                 if (!last.awaitTermination(TO_THE_END.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -145,6 +155,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     private void write(T content, boolean damaged) {
         there = content;
+        unfinished = true;
         try {
             if (content.equals(nothing)) {
                 kernel.commit(GONE);
@@ -153,24 +164,20 @@ abstract class TableKeeper<T> implements AutoCloseable {
             } else {
                 put(content);
             }
+            unfinished = false;
             problem = Optional.empty();
         } catch (NetlinkException e) {
             String why = String.valueOf(e.getMessage());
-            if (!problem.equals(Optional.of(why))) {
-                LOG.atWarn().addKeyValue("reason", why).log(complaint);
-            }
+            LOG.atWarn().addKeyValue("reason", why).log(complaint);
             problem = Optional.of(why);
         }
     }
 
-    /** Writes the tables again if a part of them is gone, or they could not be written before. */
+    /** Repeats a failed write or removal, and restores the tables if a part of them is gone. */
     final void look() {
-        if (there.equals(nothing)) {
-            return;
-        }
-        if (problem.isPresent()) {
+        if (unfinished) {
             write(there, true);
-        } else if (!lasts()) {
+        } else if (!there.equals(nothing) && !lasts()) {
             LOG.atWarn()
                     .addKeyValue("table", table)
                     .log("another program changed this nftables table: restoring the table");

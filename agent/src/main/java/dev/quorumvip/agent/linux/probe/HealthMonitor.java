@@ -11,6 +11,7 @@ import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.Moment;
 import dev.quorumvip.agent.placement.health.Probe;
 import dev.quorumvip.agent.placement.health.ProbeResult;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.api.HealthReport;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -45,7 +46,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final MonotonicClock clock;
     private final InstantSource wall;
     private final Consumer<Throwable> faults;
-    private final Thread thread = Thread.ofPlatform().name("health").daemon().unstarted(this::run);
+    private final Thread thread = Threads.essential("health").unstarted(this::run);
     private final Map<HealthCheck, Probe> probes = new HashMap<>();
     private final Map<CheckRun, Thread> underWay = new HashMap<>();
     private Map<String, List<HealthCheck>> checked = Map.of();
@@ -186,7 +187,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void launch(CheckRun run) {
         Probe probe = probes.computeIfAbsent(run.check(), factory);
-        Thread runner = Thread.ofVirtual().name("health-" + run.number()).unstarted(() -> check(run, probe));
+        Thread runner = Threads.task("health-" + run.number()).unstarted(() -> check(run, probe));
         underWay.put(run, runner);
         runner.start();
     }

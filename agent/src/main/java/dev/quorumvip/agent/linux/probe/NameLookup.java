@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
@@ -33,7 +34,7 @@ final class NameLookup implements AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_WAITING),
-            Thread.ofPlatform().daemon().name("health-names-", 0).factory());
+            Threads.worker("health-names").name("health-names-", 0).factory());
 
     private final InetAddress node;
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.process;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -28,7 +29,7 @@ public record RealTimeThreads(int priority) implements ThreadFactory {
             raisePriority();
             return true;
         });
-        new Thread(trial).start();
+        Threads.worker("priority-test").start(trial);
         try {
             trial.get();
         } catch (InterruptedException e) {
@@ -41,7 +42,7 @@ public record RealTimeThreads(int priority) implements ThreadFactory {
 
     @Override
     public Thread newThread(Runnable work) {
-        return new Thread(() -> {
+        return Threads.essential("real-time").unstarted(() -> {
             try {
                 raisePriority();
             } catch (IOException e) {

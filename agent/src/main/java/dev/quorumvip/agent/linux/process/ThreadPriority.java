@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.linux.process;
 
 import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class ThreadPriority {
 
     /** A thread that raises its priority when it starts. Threads and programs that it starts are normal ones. */
     public static Thread urgent(Runnable work) {
-        return new Thread(() -> {
+        return Threads.essential("urgent").unstarted(() -> {
             raise(THIS_THREAD);
             work.run();
         });

@@ -73,6 +73,9 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record HookFailed(String vip, String program, String state, String error) implements MachineDiagnostic {}
 
+    /** @param error the class of the unexpected exception */
+    record TaskFailed(String thread, String error) implements MachineDiagnostic {}
+
     record HooksOfUnknownVips(List<String> names) implements MachineDiagnostic {}
 
     /** @param served whether the address is attached to this node, or was last seen here */

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.rest;
 
 import dev.quorumvip.agent.net.rest.Router.Handler;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.api.ProblemReason;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +34,7 @@ final class CallLimiter {
             return Problems.unavailable(ProblemReason.BUSY, "too many " + name + " requests are running; try again");
         }
         FutureTask<Response> task = new FutureTask<>(() -> handler.handle(request));
-        Thread.ofVirtual().name("rest-" + name).start(() -> {
+        Threads.task("rest-" + name).start(() -> {
             try {
                 task.run();
             } finally {

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.tls.TlsIdentity;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -99,7 +100,8 @@ public final class RestServer implements AutoCloseable {
         }
         HttpLimits.apply(tls.isPresent());
         HttpServer listening = tls.isPresent() ? secured(tls.get()) : HttpServer.create(bind, BACKLOG);
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads =
+                Executors.newThreadPerTaskExecutor(Threads.task("rest").factory());
         listening.setExecutor(threads);
         BrowserGuard browsers = new BrowserGuard(bind.getHostString());
         listening.createContext(

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -12,8 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class WriteTimeout implements AutoCloseable {
     private final long limitNanos;
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("rest-watch").factory());
+    private final ScheduledThreadPoolExecutor timer = Threads.scheduler("rest-watch");
 
     @FunctionalInterface
     interface Write {

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.tls.SecretIdentity;
 import dev.quorumvip.tls.TlsIdentity;
@@ -99,7 +100,7 @@ public final class ClusterPort {
                 && !security.acceptsPlaintext()
                 && listensSince.isPresent()
                 && recorded.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("tls-marker").start(this::writeMarker);
+            Threads.task("tls-marker").start(this::writeMarker);
         }
     }
 

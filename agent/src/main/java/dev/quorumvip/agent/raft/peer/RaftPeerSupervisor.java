@@ -15,6 +15,7 @@ import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
@@ -96,7 +97,7 @@ public final class RaftPeerSupervisor {
         this.moved = loop.signal(changed);
         this.starter = new RaftPeerStarter(
                 Executors.newSingleThreadExecutor(
-                        Thread.ofPlatform().name("raft-start").daemon().factory()),
+                        Threads.essential("raft-start").factory()),
                 loop::deliver,
                 ANSWERS_WITHIN,
                 failure -> faults.fault("the Raft peer cannot start", failure));
@@ -139,7 +140,7 @@ public final class RaftPeerSupervisor {
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
-        loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
+        loop.after(SETTLING, () -> Threads.task("earlier-events").start(() -> tellEarlier(peer)));
         started.run();
         moved.raise();
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft.transport;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -72,7 +73,7 @@ final class Netty {
     }
 
     static ThreadFactory daemon(String name) {
-        return Thread.ofPlatform().daemon().name(name).factory();
+        return Threads.worker(name).factory();
     }
 
     /** Unpooled: a pool would hold megabytes for a few calls a second. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft.transport;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -185,7 +186,7 @@ public final class PeerServer implements AutoCloseable {
                 return;
             }
             answering = true;
-            Thread.ofVirtual().name("raft-request").start(() -> {
+            Threads.task("raft-request").start(() -> {
                 try {
                     byte[] reply = answer.to(request);
                     Netty.LOOP.execute(() -> send(reply));

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft.workaround;
 
+import dev.quorumvip.agent.runtime.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public final class VoteRequest {
 
     public static <T> T whileCandidate(BooleanSupplier isCandidate, Callable<T> request) throws IOException {
         FutureTask<T> vote = new FutureTask<>(request);
-        Thread asking = Thread.ofVirtual().name("raft-vote").start(vote);
+        Thread asking = Threads.task("raft-vote").start(vote);
         try {
             while (!asking.join(LOOK_EACH)) {
                 if (!isCandidate.getAsBoolean()) {

@@ -76,8 +76,6 @@ public final class ConnectionKeeper {
     /** How long a stopping agent waits to learn where its VIPs have moved. */
     private static final Duration STOP_WAIT = Duration.ofSeconds(1);
 
-    private static final Duration WARN_EVERY = Duration.ofMinutes(10);
-
     /** The rest of the agent. Its methods are called on this class's loop. */
     public interface Member {
         /** The voters to which messages can be sent, which may include this node. */
@@ -107,7 +105,6 @@ public final class ConnectionKeeper {
     private final Leftovers leftovers;
     private final Alarm poll;
     private final Alarm nextTick;
-    private final Map<String, Long> warnedNanos = new HashMap<>();
     private Map<InetAddress, AddressPolicy> policies = new HashMap<>();
     private Map<InetAddress, ServedAddress> held = Map.of();
     private List<Released> listedLeftovers = List.of();
@@ -379,11 +376,7 @@ public final class ConnectionKeeper {
         warn("cannot list or reset connections: connections may hang when a VIP moves", String.valueOf(e.getMessage()));
     }
 
-    private void warn(String problem, String reason) {
-        Long last = warnedNanos.get(problem);
-        if (last == null || loop.now() - last >= WARN_EVERY.toNanos()) {
-            warnedNanos.put(problem, loop.now());
-            LOG.atWarn().addKeyValue("reason", reason).log(problem);
-        }
+    private static void warn(String problem, String reason) {
+        LOG.atWarn().addKeyValue("reason", reason).log(problem);
     }
 }

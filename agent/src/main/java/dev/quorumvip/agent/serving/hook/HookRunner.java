@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public final class HookRunner implements AutoCloseable {
         turn.newest = call;
         turn.next = new Pending(call, changed);
         if (turn.running == null) {
-            turn.running = Thread.ofVirtual().name("hook-" + call.vip()).start(() -> run(turn));
+            turn.running = Threads.task("hook-" + call.vip()).start(() -> run(turn));
         }
     }
 
@@ -128,6 +129,9 @@ public final class HookRunner implements AutoCloseable {
                 run(turn, next.call(), hook);
             } catch (InterruptedException e) {
                 LOG.atWarn().log("a hook was killed, because the agent is stopping");
+            } catch (RuntimeException | Error e) {
+                // The later calls of this VIP wait for this thread.
+                Threads.taskFailed(e);
             }
         }
     }

@@ -154,7 +154,7 @@ public final class ClientConnections {
         private final UUID clusterId;
 
         private final AgentLoop loop;
-        private final ConnectionKeeper keeper;
+        private final ConnectionTable kernel;
 
         /** On the agent's loop, so that the changes of one of its tasks are passed on together, and after it. */
         private final AgentLoop.Signal heldChanged;
@@ -166,21 +166,41 @@ public final class ClientConnections {
         private volatile long epoch;
         private boolean maySend;
 
-        /** The worker's own: the definitions that the keeper has. */
+        // Confined to the worker's loop, and replaced after a failure.
+        private ConnectionKeeper keeper;
+        private Alarm afterMove;
+        private Alarm soon;
+
+        /** The definitions that the keeper has. */
         private @Nullable Map<String, VipDefinition> passed;
 
         Worker(UUID clusterId, Ports ports) {
             this.clusterId = clusterId;
             this.loop = ports.loop();
-            this.keeper = new ConnectionKeeper(parts.address(), loop, ports.kernel(), this);
+            this.kernel = ports.kernel();
+            renewState();
             this.heldChanged = parts.loop().signal(this::passHeld);
-            Alarm afterMove = new Alarm(loop, this::takeHeld);
             this.addressesChanged = loop.signal(() -> afterMove.within(AFTER_MOVE));
-            Alarm soon = new Alarm(loop, this::takeDefinitions);
             this.definitionsChanged = loop.signal(() -> soon.within(DEFINITIONS_WITHIN));
         }
 
+        private void renewState() {
+            keeper = new ConnectionKeeper(parts.address(), loop, kernel, this);
+            afterMove = new Alarm(loop, this::takeHeld);
+            soon = new Alarm(loop, this::takeDefinitions);
+            passed = null;
+        }
+
+        /** The held addresses come first, or the new keeper would take their connections for leftovers. */
+        private void restart() {
+            renewState();
+            keeper.start(List.of());
+            addresses.getAndUpdate(HeldAddresses::seen).states().forEach(keeper::holds);
+            takeDefinitions();
+        }
+
         void start(Ports ports) {
+            loop.restartWith(this::restart);
             parts.loop().every(LOOK_EVERY, this::look);
             loop.deliver(() -> keeper.start(ports.before().stream()
                     .map(each -> new ServedAddress(each.ip(), 0, indexOf(each.interfaceName()), false))

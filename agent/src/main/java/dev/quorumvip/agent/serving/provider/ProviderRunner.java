@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.provider;
 
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.ProgramRunner;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
 import java.io.IOException;
@@ -37,13 +38,16 @@ public final class ProviderRunner implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .toList();
         CompletableFuture<Ended> result = new CompletableFuture<>();
-        Thread thread = Thread.ofVirtual().name("provider-" + call.vip()).unstarted(() -> {
+        Thread thread = Threads.task("provider-" + call.vip()).unstarted(() -> {
             try {
                 result.complete(run(call, earlier));
             } catch (IOException e) {
                 result.complete(new Ended(OptionalInt.empty(), String.valueOf(e.getMessage())));
             } catch (InterruptedException e) {
                 result.cancel(false);
+            } catch (RuntimeException | Error e) {
+                Threads.taskFailed(e);
+                result.complete(new Ended(OptionalInt.empty(), e.toString()));
             } finally {
                 unfinished.remove(Thread.currentThread());
             }

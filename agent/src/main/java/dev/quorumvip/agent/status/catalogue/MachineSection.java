@@ -113,6 +113,10 @@ final class MachineSection {
                                 "a hook of " + vip + " has failed: " + program + " for state " + state + ": " + error,
                                 "fix the hook program. The program's output is in the agent's log")
                         .forVips(List.of(vip));
+            case MachineDiagnostic.TaskFailed(var thread, var error) ->
+                FindingCode.INTERNAL_ERROR.of(
+                        "a task of the agent failed in the last 10 minutes: " + error + " in thread " + thread,
+                        "report this bug, with the stack trace from the agent's log. If the error repeats, restart the agent");
             case MachineDiagnostic.HooksOfUnknownVips(var names) ->
                 FindingCode.UNKNOWN_VIP.of(
                         "a hook refers to a virtual IP that does not exist: " + Names.listed(names),

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +53,26 @@ class HookRunnerTest {
                         LONG),
                 HookState.MASTER);
         assertThat(said()).containsExactly("web MASTER 150 192.0.2.5/24 192.0.2.6/24 0", "INSTANCE web MASTER 150");
+    }
+
+    @Test
+    void anUnexpectedExceptionDoesNotBlockLaterCalls() {
+        AtomicInteger calls = new AtomicInteger();
+        HookRunner runner = new HookRunner(
+                Map.of("web", new Hook(Map.of(), shell("true"), LONG)),
+                System::nanoTime,
+                LONG,
+                (command, environment, timeout) -> {
+                    calls.incrementAndGet();
+                    throw new IllegalStateException("a bug");
+                },
+                memory,
+                new FindingBoard());
+
+        runToEnd(runner, HookState.MASTER);
+        runToEnd(runner, HookState.BACKUP);
+
+        assertThat(calls).hasValue(2);
     }
 
     @Test

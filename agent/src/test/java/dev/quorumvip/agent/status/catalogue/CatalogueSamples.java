@@ -163,6 +163,7 @@ final class CatalogueSamples {
                 new MachineDiagnostic.MembershipFails(Optional.empty()),
                 new MachineDiagnostic.MembershipFails(Optional.of("Unauthorized")),
                 new MachineDiagnostic.HookFailed("web", "/bin/false", "MASTER", "exit status 1"),
+                new MachineDiagnostic.TaskFailed("connections", "IllegalStateException"),
                 new MachineDiagnostic.HooksOfUnknownVips(List.of("x")),
                 new MachineDiagnostic.ProviderFails("web", false),
                 new MachineDiagnostic.ProviderFails("web", true),
