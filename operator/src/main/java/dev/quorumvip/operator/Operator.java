@@ -202,6 +202,11 @@ public final class Operator implements Callable<Integer> {
             log.atError().addKeyValue("reason", e.getMessage()).log("the operator cannot start");
             process.stop();
             return 1;
+        } catch (RuntimeException | Error e) {
+            log.atError().setCause(e).log("the operator cannot start");
+            // Otherwise the shutdown hook would stop it, and exit with status 0.
+            process.stop();
+            return 1;
         }
         process.awaitStop();
         return 0;

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.files.StaticPodState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ public final class StaticPodWatch implements AutoCloseable {
 
     private final Path file;
     private final FindingBoard findings;
-    private final Thread thread = Thread.ofVirtual().name(KEY).unstarted(this::watch);
+    private final Thread thread = Threads.task(KEY).unstarted(this::watch);
     private @Nullable FileTime touched;
     private int silent;
     private int failing;
@@ -42,7 +43,7 @@ public final class StaticPodWatch implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(POLL);
-                look();
+                Threads.attempt(this::look);
             }
         } catch (InterruptedException e) {
             // Closed.
