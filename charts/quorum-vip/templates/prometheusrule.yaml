@@ -103,6 +103,30 @@ spec:
           annotations:
             summary: {{ `The kernel fence of {{ $labels.node }} does not work` | quote }}
             description: If this node crashes, its virtual IPs take about 2.6 s to fail over instead of 0.6 s.
+        - alert: QuorumVipNodeUnproven
+          expr: quorumvip_proven == 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: {{ `{{ $labels.node }} could not take part in a failover` | quote }}
+            description: The node cannot write to its disk, or cannot open its kernel fence. Run quorumvip status in the agent's Pod to see the cause.
+        - alert: QuorumVipDiskSlow
+          expr: quorumvip_disk_sync_seconds >= 0.1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: {{ `A sync takes {{ $value | humanizeDuration }} on the disk of {{ $labels.node }}` | quote }}
+            description: A failover may wait for up to ten syncs. Find the process that keeps the disk busy, or use a faster disk.
+        - alert: QuorumVipVoterDistant
+          expr: quorumvip_distant_voters > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: {{ `A voter is too far away for a failover to {{ $labels.node }}` | quote }}
+            description: Run quorumvip status in an agent's Pod. It names the voter, and a failover profile that would work.
         - alert: QuorumVipSecretsDiffer
           expr: increase(quorumvip_datagrams_dropped_total{reason="bad_seal"}[5m]) > 10
           for: 5m

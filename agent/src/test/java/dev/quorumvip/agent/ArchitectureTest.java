@@ -84,6 +84,7 @@ class ArchitectureTest {
             "ClaimRecorder",
             "ConflictDetector",
             "Departure",
+            "DiskRehearsal",
             "JoinHandler",
             "PortWatch",
             "FeatureLevels",

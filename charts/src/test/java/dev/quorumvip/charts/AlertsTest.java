@@ -49,6 +49,9 @@ class AlertsTest {
     private static final String EXPIRIES = "quorumvip_lease_expiries_total{node='a'}";
     private static final String CONFLICTS = "quorumvip_conflicts_total{node='a',kind='probe'}";
     private static final String FENCE = "quorumvip_fence_layer_armed{node='a',layer='nftables'}";
+    private static final String PROVEN = "quorumvip_proven{node='a'}";
+    private static final String SYNC = "quorumvip_disk_sync_seconds{node='a'}";
+    private static final String DISTANT = "quorumvip_distant_voters{node='a'}";
     private static final String BAD_SEALS = "quorumvip_datagrams_dropped_total{node='a',reason='bad_seal'}";
     private static final String CERTIFICATE = "quorumvip_tls_certificate_expiry_timestamp_seconds{node='a'}";
     private static final String OPERATOR_CERTIFICATE = "quorumvip_operator_tls_expiry_seconds";
@@ -67,6 +70,9 @@ class AlertsTest {
             Map.entry(EXPIRIES, ZERO),
             Map.entry(CONFLICTS, ZERO),
             Map.entry(FENCE, ONE),
+            Map.entry(PROVEN, ONE),
+            Map.entry(SYNC, "0.002x65 0.8 0.002x4"),
+            Map.entry(DISTANT, ZERO),
             Map.entry(BAD_SEALS, ZERO),
             Map.entry(CERTIFICATE, IN_A_YEAR),
             Map.entry(OPERATOR_CERTIFICATE, IN_A_YEAR),
@@ -94,6 +100,9 @@ class AlertsTest {
                 arguments("KeptWithoutQuorum", Map.of(KEPT, ONE)),
                 arguments("Conflict", Map.of(CONFLICTS, "0x69 1")),
                 arguments("FenceNotArmed", Map.of(FENCE, ZERO)),
+                arguments("NodeUnproven", Map.of(PROVEN, ZERO)),
+                arguments("DiskSlow", Map.of(SYNC, "0.2x70")),
+                arguments("VoterDistant", Map.of(DISTANT, ONE)),
                 arguments("SecretsDiffer", Map.of(BAD_SEALS, "0+60x70")),
                 arguments("CertificateExpires", Map.of(CERTIFICATE, IN_30_DAYS)),
                 arguments("OperatorCertificateExpires", Map.of(OPERATOR_CERTIFICATE, IN_30_DAYS)),

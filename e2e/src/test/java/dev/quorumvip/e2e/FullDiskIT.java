@@ -3,6 +3,7 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
@@ -66,6 +67,27 @@ class FullDiskIT extends DiskFixture {
         assertThat(agent.output()).doesNotContain("adding them again");
         awaitMovedFrom(victim);
         assertThat(allBut(victim)).extracting(node -> rest(node).vip()).containsOnly(CIDR);
+    }
+
+    @Test
+    void aStandbyWhoseDiskFillsUpDoesNotCountUntilItHasRoom() throws Exception {
+        awaitTrue("the log is quiet", this::logIsQuiet);
+        Path filler = filler(Objects.requireNonNull(agents.get(node(2))));
+        fill(filler);
+
+        new Advice(cluster).awaitFinding(node(1), FindingCode.DISK_FAILING);
+        awaitTrue("no failure is survived", () -> survived() == 0);
+        assertThat(rest(node(1)).status().at("/failureTolerance/advice").asText())
+                .contains("disk of node " + node(2));
+        assertThat(rest(node(2)).metric("quorumvip_proven", "")).isZero();
+        assertServedBy(node(3));
+
+        Files.delete(filler);
+        awaitTrue("a failure is survived", () -> survived() == 1);
+    }
+
+    private int survived() {
+        return rest(node(1)).status().at("/failureTolerance/failures").asInt(-1);
     }
 
     @Test

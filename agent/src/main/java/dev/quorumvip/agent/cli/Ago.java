@@ -18,7 +18,7 @@ final class Ago {
     }
 
     /** The two largest units. */
-    private static String length(Duration age) {
+    static String length(Duration age) {
         if (age.toDays() > 0) {
             return age.toDays() + "d " + age.toHoursPart() + "h";
         } else if (age.toHours() > 0) {

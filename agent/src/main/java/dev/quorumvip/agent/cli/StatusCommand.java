@@ -46,7 +46,8 @@ final class StatusCommand extends PrintingCommand {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also show the version, lease, fence, rebalancing policy, feature level and owners.")
+            description =
+                    "Also show each member's last proof and disk latency, and the version, lease, fence, rebalancing policy, feature level and owners.")
     private boolean verbose;
 
     @Option(

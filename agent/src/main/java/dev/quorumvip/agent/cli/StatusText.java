@@ -38,6 +38,7 @@ final class StatusText {
                 VipText.owners(status.vips()).filter(any -> verbose),
                 Optional.of(MemberText.of(status.members()))
                         .filter(any -> !status.members().isEmpty()),
+                ProofText.of(status.members()).filter(any -> verbose),
                 Optional.of(node(status, verbose).toString())));
     }
 

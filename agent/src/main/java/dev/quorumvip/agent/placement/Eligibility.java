@@ -61,7 +61,7 @@ public interface Eligibility {
     /** The amount by which the node reports its priority for this VIP to be lowered. */
     int loweredBy(NodeId node, Vip vip);
 
-    /** False if the node has lost this VIP several times recently. */
+    /** False if the node has lost this VIP several times recently, or cannot write to its disk. */
     boolean isTrusted(NodeId node, Vip vip);
 
     /** Whether the node's link loses many datagrams, and another node's does not. */

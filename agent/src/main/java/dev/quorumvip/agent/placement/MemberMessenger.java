@@ -13,6 +13,7 @@ import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.protocol.MessagePages;
+import dev.quorumvip.agent.model.protocol.Proof;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
@@ -26,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Addresses this member's messages to the leader, the voters and new holders. One for this node is delivered directly. */
 public final class MemberMessenger {
@@ -50,6 +53,8 @@ public final class MemberMessenger {
      * messages.
      */
     private final Set<NodeId> laterVoters = new HashSet<>();
+
+    private @Nullable Proof newestProof;
 
     public MemberMessenger(
             UUID clusterId,
@@ -191,6 +196,18 @@ public final class MemberMessenger {
                     findings,
                     voter -> true,
                     open -> MessagePages.findings(clusterId, open, findings));
+        }
+    }
+
+    /** New figures alone are no news, so they wait for the next repetition. */
+    public void tellProof(Proof proof) {
+        newestProof = proof;
+        if (level.get().covers(FeatureLevel.FIFTH)) {
+            report(
+                    ReportKind.PROOFS,
+                    List.of(proof.disk(), proof.gates(), proof.distantVoters(), proof.leaseNeeded()),
+                    voter -> true,
+                    open -> List.of(new Message.Proofs(clusterId, open, Objects.requireNonNull(newestProof))));
         }
     }
 

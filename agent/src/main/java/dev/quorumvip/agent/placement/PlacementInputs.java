@@ -150,7 +150,7 @@ final class PlacementInputs {
 
         @Override
         public boolean isTrusted(NodeId node, Vip vip) {
-            return failures.trust(node, vip, now) == FailureMemory.Trust.FULL;
+            return failures.trust(node, vip, now) == FailureMemory.Trust.FULL && !table.cannotWrite(node, now);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
+import dev.quorumvip.agent.storage.DiskRoom;
 import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -29,9 +30,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  */
 final class RaftDirectory {
     private static final String MARKER = ".started";
-
-    /** For the largest entry, and for what the agent writes beside it meanwhile. */
-    private static final int ROOM_BYTES = 2 * RatisSettings.ENTRY_BYTES_MAX;
 
     private final Path directory;
     private final UUID clusterId;
@@ -88,23 +86,15 @@ final class RaftDirectory {
 
     /** Fails unless the log could be written now. */
     void requireRoom() throws IOException {
-        Path probe = directory.resolve("write-test");
-        try {
-            Files.write(probe, new byte[ROOM_BYTES]);
-        } finally {
-            Files.deleteIfExists(probe);
-        }
+        DiskRoom.require(directory);
     }
 
-    /**
-     * Like {@link #requireRoom}, but writes nothing, so it does not wait for a busy disk. It can be wrong if it says no:
-     * root may use blocks that do not count as usable.
-     */
+    /** Like {@link #requireRoom}, with the limits of {@link DiskRoom#seemsFree}. */
     boolean seemsWritable() {
         try {
             // After an error, ext4 refuses this, although it still reports that it is mounted writable.
             FileChannel.open(vote(), StandardOpenOption.WRITE).close();
-            return directory.toFile().getUsableSpace() >= ROOM_BYTES;
+            return DiskRoom.seemsFree(directory);
         } catch (IOException e) {
             return false;
         }

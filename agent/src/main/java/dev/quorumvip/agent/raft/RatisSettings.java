@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.storage.DiskRoom;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.apache.ratis.util.TimeDuration;
 /** Ratis' settings: for a log of small entries on a small disk, and for quick elections. */
 final class RatisSettings {
     /** The largest entry. Entries are small, and a batch that does not fit is a bug in the caller. */
-    static final int ENTRY_BYTES_MAX = 128 * 1024;
+    static final int ENTRY_BYTES_MAX = DiskRoom.BYTES / 2;
 
     /** The most bytes of entries in one request. Ratis reads no larger entry from its log. */
     static final SizeInBytes BATCH_MAX = SizeInBytes.valueOf("256KB");

@@ -220,7 +220,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 session,
                 live,
                 self,
-                eligible);
+                eligible,
+                live == null ? null : m.proof());
     }
 
     /** Whether a majority answers this node and its log keeps up with theirs. */
@@ -373,7 +374,11 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .recent(member.id(), heardSpan, now)
                         .filter(heard -> confirmed)
                         .map(LastRenewal::eligible)
-                        .orElse(null));
+                        .orElse(null),
+                confirmed && live
+                        ? ProofViews.of(member.id(), state, cluster.peers(), now)
+                                .orElse(null)
+                        : null);
     }
 
     private static String name(NodeId node, ClusterState state) {

@@ -138,6 +138,7 @@ public final class Diagnosis {
                 found.add(new Diagnostic.MemberDrained(member.name()));
             }
         }
+        found.addAll(ProofViews.distantVoters(status.members()));
         FeatureLevelStatus level = status.featureLevel();
         for (LaggingMember member : level == null ? List.<LaggingMember>of() : level.keptDownBy()) {
             if (!member.reason().equals("SILENT")) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
     static final String RAFT_DIRECTORY = "raft";
+    private static final String REHEARSAL = "rehearsal";
 
     private final Path path;
     private final DirectoryLock lock;
@@ -178,6 +179,23 @@ public final class DataDirectory implements AutoCloseable {
     /** The addresses that this agent may have bound. Always has a value. */
     public DurableRecord<BoundRecord> bound() {
         return records.bound();
+    }
+
+    /**
+     * Replaces a file that nothing reads, as a record is replaced. The directory is not synced: that would prove nothing more,
+     * and would double the wear and the time that a real write may have to wait.
+     *
+     * @throws StorageException if that fails, or the Raft log would have no room
+     */
+    void rehearse() {
+        try {
+            if (!DiskRoom.seemsFree(path)) {
+                DiskRoom.require(path);
+            }
+            WholeFile.replace(path.resolve(REHEARSAL), new byte[] {'\n'});
+        } catch (IOException e) {
+            throw StorageException.of(path, e);
+        }
     }
 
     /** The instruction to found or join a cluster; without a value until the node has received one. */

@@ -1,15 +1,19 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.DiskLatency;
+import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.local.Journal;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,6 +44,7 @@ public final class FileJournal implements Journal, AutoCloseable {
     private final Consumer<Duration> written;
     private final Consumer<Throwable> faults;
     private final Waiting waiting = new Waiting();
+    private volatile @Nullable StorageException refused;
     private final AtomicReference<@Nullable Collection<HeldVip>> newestBound = new AtomicReference<>();
     private final ExecutorService writer =
             Executors.newSingleThreadExecutor(Threads.essential("journal").factory());
@@ -137,6 +142,40 @@ public final class FileJournal implements Journal, AutoCloseable {
         }));
     }
 
+    /** While another write waits for a full or read-only disk, its failure is the result. */
+    @Override
+    public void rehearse(Consumer<DiskRehearsal.Result> then) {
+        StorageException known = refused;
+        if (known != null) {
+            loop.deliver(() -> then.accept(failed(known)));
+            return;
+        }
+        submit(() -> {
+            DiskRehearsal.Result result = rehearsed();
+            loop.deliver(() -> then.accept(result));
+        });
+    }
+
+    private DiskRehearsal.Result rehearsed() {
+        long begun = loop.now();
+        try {
+            disk.measure(1, directory::rehearse);
+            return new DiskRehearsal.Result.Written(Duration.ofNanos(loop.now() - begun));
+        } catch (StorageException e) {
+            return failed(e);
+        }
+    }
+
+    private static DiskRehearsal.Result failed(StorageException failure) {
+        DiskState state = switch (failure.what()) {
+            case FULL -> DiskState.FULL;
+            case READ_ONLY -> DiskState.READ_ONLY;
+            default -> DiskState.FAILING;
+        };
+        return new DiskRehearsal.Result.Failed(
+                state, failure.getCause() instanceof IOException io ? FileErrors.withFile(io) : "");
+    }
+
     /** Waits until all records are written, at most two seconds. */
     @Override
     public void close() {
@@ -160,7 +199,15 @@ public final class FileJournal implements Journal, AutoCloseable {
 
     private void patiently(WaitingWrite.Write<RuntimeException> write) {
         long begun = loop.now();
-        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), () -> disk.measure(SYNCS, write::run));
+        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), () -> {
+            try {
+                disk.measure(SYNCS, write::run);
+                refused = null;
+            } catch (StorageException e) {
+                refused = e;
+                throw e;
+            }
+        });
         written.accept(Duration.ofNanos(loop.now() - begun));
     }
 

@@ -53,6 +53,7 @@ final class CalmCluster {
         world.network.filter(mail);
         world.raft.requireMajority();
         world.raft.requireLinks((from, to) -> world.network.passesTcp(machineOf(from), machineOf(to)));
+        world.raft.requireDisks(node -> machineOf(node).medium.state().isWritable());
         world.found();
         vip = state().vip(VipWishes.name(0))
                 .orElseThrow()

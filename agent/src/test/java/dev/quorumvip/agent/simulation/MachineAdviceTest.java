@@ -9,6 +9,7 @@ import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -22,6 +23,7 @@ import dev.quorumvip.agent.status.KernelSettings;
 import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.VipHealthStatus;
@@ -105,6 +107,35 @@ class MachineAdviceTest extends AdviceFixture {
         n1.starve(Duration.ofSeconds(2));
         assertThat(admin.awaitFinding(n0, FindingCode.CPU_STARVED).subject()).isEqualTo("n1");
         cluster.world.time.pass(Duration.ofMinutes(2));
+        awaitNoFinding();
+    }
+
+    @Test
+    void aSlowDiskBecomesFastAndAFullOneIsCleared() {
+        form();
+        n1.medium.sync = Duration.ofMillis(200);
+        assertThat(admin.awaitFinding(n0, FindingCode.DISK_SLOW).subject()).isEqualTo("n1");
+        assertThat(admin.type(n0, "quorumvip status --verbose"))
+                .containsPattern("n1 +\\d+s ago +SLOW +20\\d ms +\\d ms");
+
+        n1.medium.fail(DiskState.FULL);
+        assertThat(admin.awaitFinding(n0, FindingCode.DISK_FAILING).subject()).isEqualTo("n1");
+        admin.awaitFinding(n0, FindingCode.NO_FAILURE_TOLERANCE);
+        n1.medium.repair();
+        awaitNoFinding();
+    }
+
+    @Test
+    void aDistantVoterComesCloser() {
+        form();
+        cluster.world.network.moveAway(n2, Duration.ofMillis(300));
+        admin.awaitFinding(n0, FindingCode.VOTER_DISTANT);
+        cluster.world.time.pass(Duration.ofSeconds(5));
+        assertThat(admin.findings(n0))
+                .filteredOn(FindingCode.VOTER_DISTANT::matches)
+                .extracting(Finding::subject)
+                .containsExactly("n2");
+        cluster.world.network.moveAway(n2, Duration.ZERO);
         awaitNoFinding();
     }
 

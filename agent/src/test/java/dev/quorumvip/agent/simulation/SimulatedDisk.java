@@ -1,10 +1,12 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.LeaseWork;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -103,9 +106,28 @@ final class SimulatedDisk implements Journal {
         write(() -> contents.epoch += anew ? 1 : 0, () -> then.accept(contents.epoch));
     }
 
+    @Override
+    public void rehearse(Consumer<DiskRehearsal.Result> then) {
+        DiskState state = machine.medium.state();
+        if (state.isWritable() || state == DiskState.HUNG) {
+            Duration takes = machine.medium.sync.plusMillis(1);
+            machine.medium.whenWritable(() -> world.time.after(
+                    takes, () -> machine.run(life, () -> then.accept(new DiskRehearsal.Result.Written(takes)))));
+        } else {
+            world.time.after(
+                    Duration.ZERO,
+                    () -> machine.run(life, () -> then.accept(new DiskRehearsal.Result.Failed(state, "simulated"))));
+        }
+    }
+
     void write(Runnable onDisk, Runnable then) {
+        machine.medium.whenWritable(() -> writeNow(onDisk, then));
+    }
+
+    private void writeNow(Runnable onDisk, Runnable then) {
         boolean slow = chance.strikes(10, Happening.DISK_SLOW);
-        Duration takes = Duration.ofMillis(slow ? chance.below(800) : 1 + chance.below(5));
+        Duration takes = Duration.ofMillis(slow ? chance.below(800) : 1 + chance.below(5))
+                .plus(machine.medium.sync.multipliedBy(2));
         freeAt = Math.max(freeAt, world.time.now()) + takes.toNanos();
         world.time.afterNanos(freeAt - world.time.now(), () -> {
             if (machine.life() == life) {

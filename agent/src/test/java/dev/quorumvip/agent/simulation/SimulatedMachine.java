@@ -44,6 +44,7 @@ final class SimulatedMachine {
     final ClusterAddress address;
     final StormPlan.Machine plan;
     final SimulatedKernel kernel;
+    final SimulatedMedium medium = new SimulatedMedium();
     final SimulatedConnectionTable connections = new SimulatedConnectionTable();
     /** VIPs whose application does not work here, whatever the agent's process does. */
     final Set<String> failing = new HashSet<>();

@@ -26,6 +26,7 @@ final class SimulatedNetwork {
     private final Map<List<ClusterAddress>, Message.Renew> lastRenewals = new HashMap<>();
     private final List<SimulatedMachine> all;
     private final int[][] cuts;
+    private final long[] distances;
     private final Set<Firewall> firewalls = new HashSet<>();
     private final VirtualTime time;
     private final Chance chance;
@@ -39,6 +40,7 @@ final class SimulatedNetwork {
         this.all = machines;
         machines.forEach(m -> this.machines.put(m.address, m));
         this.cuts = new int[machines.size()][machines.size()];
+        this.distances = new long[machines.size()];
         this.time = time;
         this.chance = chance;
         this.mail = mail;
@@ -83,7 +85,7 @@ final class SimulatedNetwork {
         long delay = chance.strikes(wire.late(), Happening.MESSAGE_LATE)
                 ? chance.longTime().toNanos()
                 : 100_000 + chance.below(chance.strikes(wire.slow()) ? 60_000_000 : 2_000_000);
-        time.afterNanos(delay, () -> {
+        time.afterNanos(delay + distances[from.number] + distances[to.number], () -> {
             if (cuts[from.number][to.number] > 0) {
                 return;
             }
@@ -93,6 +95,11 @@ final class SimulatedNetwork {
                 to.arrived(sender, from.address, message);
             }
         });
+    }
+
+    /** From now on each round trip to this machine takes this much longer. */
+    void moveAway(SimulatedMachine machine, Duration roundTrip) {
+        distances[machine.number] = roundTrip.toNanos() / 2;
     }
 
     /** A stateful firewall closes the cluster port of {@code to} for {@code from}, until {@link #heal}. Only port tests notice that. */

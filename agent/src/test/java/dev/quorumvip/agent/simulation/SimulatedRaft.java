@@ -45,6 +45,7 @@ final class SimulatedRaft {
     private final List<Withheld> withheld = new ArrayList<>();
     private boolean needsMajority;
     private BiPredicate<NodeId, NodeId> connects = (from, to) -> true;
+    private Predicate<NodeId> writes = node -> true;
     private boolean groupOnly;
     private Function<byte[], Optional<byte[]>> leaderAnswers = question -> Optional.empty();
     private int outages;
@@ -75,6 +76,11 @@ final class SimulatedRaft {
         connects = links;
     }
 
+    /** From now on a member whose disk cannot be written neither leads, nor applies entries, nor helps to commit one. */
+    void requireDisks(Predicate<NodeId> writable) {
+        writes = writable;
+    }
+
     /** From now on spares have no replica, as real ones, and ask the leader instead. */
     void replicateToGroupOnly(Function<byte[], Optional<byte[]>> answers) {
         groupOnly = true;
@@ -100,8 +106,9 @@ final class SimulatedRaft {
 
     private boolean couldLead(NodeId node) {
         return members().containsKey(node)
+                && writes.test(node)
                 && hasMajority(running.keySet().stream()
-                        .filter(other -> connects.test(node, other))
+                        .filter(other -> connects.test(node, other) && writes.test(other))
                         .toList());
     }
 
@@ -207,7 +214,7 @@ final class SimulatedRaft {
     void elect() {
         List<SimulatedReplica> able = new ArrayList<>();
         for (SimulatedReplica replica : running.values()) {
-            if (members().containsKey(replica.self())) {
+            if (members().containsKey(replica.self()) && writes.test(replica.self())) {
                 able.add(replica);
             }
         }
@@ -217,6 +224,10 @@ final class SimulatedRaft {
         if (able.isEmpty() || (settled && !chance.strikes(15)) || (chance.storms() && !chance.strikes(70))) {
             return;
         }
+        running.values().stream()
+                .filter(r -> r.leadership().leading() && !writes.test(r.self()))
+                .toList()
+                .forEach(SimulatedReplica::follow);
         change(able, able.get(chance.below(able.size())));
     }
 
@@ -255,7 +266,10 @@ final class SimulatedRaft {
     void replicate() {
         for (SimulatedReplica replica : List.copyOf(running.values())) {
             int behind = log.lastIndex() - replica.index();
-            if (behind > 0 && hasReplica(replica.self()) && !lagging.containsKey(replica.self())) {
+            if (behind > 0
+                    && hasReplica(replica.self())
+                    && !lagging.containsKey(replica.self())
+                    && writes.test(replica.self())) {
                 replica.apply(replica.index() + 1 + chance.below(behind));
             }
         }

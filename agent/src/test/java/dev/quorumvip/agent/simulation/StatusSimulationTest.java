@@ -46,6 +46,9 @@ class StatusSimulationTest {
     @CsvSource({
         "SILENT_MEMBERS_COUNT_AS_REACHED, 3, CUT_LINK, 1, is not survived",
         "TCP_IS_IGNORED, 3, TCP_FIREWALL, 1, is not survived",
+        "DISKS_ARE_ASSUMED, 3, FULL_DISK, 1, is not survived",
+        "DISKS_ARE_ASSUMED, 3, HUNG_DISK, 1, is not survived",
+        "DISTANCE_IS_IGNORED, 3, DISTANCE, 1, is not survived",
         "SILENCE_COUNTS_AS_CONNECTED, 3, DEAD_SWITCH_PORT, 0, HELD without a finding",
         "A_DEAD_PORT_IS_FORGOTTEN, 5, DEAD_SWITCH_PORT, 0, is not survived"
     })

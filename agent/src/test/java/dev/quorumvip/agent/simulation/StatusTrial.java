@@ -2,6 +2,7 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.TcpCheck;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
@@ -34,8 +35,8 @@ final class StatusTrial {
     private static final Duration FOR_EVER = Duration.ofDays(1);
     private static final Duration BETWEEN_FAULTS = Duration.ofSeconds(7);
 
-    /** With the time after the last fault, longer than it takes until an open port is tested again and found blocked. */
-    private static final Duration LASTED = Duration.ofSeconds(16);
+    /** With the time after the last fault, the 30 s within which a fault must show. */
+    private static final Duration LASTED = Duration.ofSeconds(23);
 
     private static final Set<String> DOUBTS = Set.of("VIP_STAYS", "VIP_REACH_UNKNOWN");
 
@@ -47,6 +48,10 @@ final class StatusTrial {
         CRASH,
         RESTART,
         DRAIN,
+        FULL_DISK,
+        HUNG_DISK,
+        SLOW_DISK,
+        DISTANCE,
         FAILING_CHECK
     }
 
@@ -118,7 +123,7 @@ final class StatusTrial {
         return cluster;
     }
 
-    private static void cause(Fault fault, CalmCluster cluster) {
+    static void cause(Fault fault, CalmCluster cluster) {
         SimulatedNetwork network = cluster.world.network;
         SimulatedMachine machine = cluster.machine(fault.machine);
         SimulatedMachine other = cluster.machine(fault.other);
@@ -139,6 +144,10 @@ final class StatusTrial {
                 cluster.world.restart(machine);
             }
             case DRAIN -> cluster.drain(fault.machine);
+            case FULL_DISK -> machine.medium.fail(DiskState.FULL);
+            case HUNG_DISK -> machine.medium.fail(DiskState.HUNG);
+            case SLOW_DISK -> machine.medium.sync = Duration.ofSeconds(1);
+            case DISTANCE -> network.moveAway(machine, Duration.ofMillis(300));
             case FAILING_CHECK -> machine.application(VIP, false);
         }
     }

@@ -4,13 +4,16 @@ import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.local.Journal;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** A disk that is done when the test says so. Belongs to the loop. */
@@ -73,6 +76,11 @@ public final class ScriptedJournal implements Journal {
 
     @Override
     public void bound(Collection<HeldVip> held) {}
+
+    @Override
+    public void rehearse(Consumer<DiskRehearsal.Result> then) {
+        then.accept(new DiskRehearsal.Result.Written(Duration.ZERO));
+    }
 
     @Override
     public void nextSessionEpoch(LongConsumer then) {

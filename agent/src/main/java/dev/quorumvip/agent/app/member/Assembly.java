@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Inbox;
 import dev.quorumvip.agent.runtime.LeaseWork;
@@ -38,6 +39,7 @@ public final class Assembly {
     private final AgentLoop loop;
     private final AgentParts parts;
     private final Inbox<NetworkEvent> networkEvents;
+    private final DiskRehearsal disk;
     private volatile Receiver receiver = this::passToMember;
     private volatile @Nullable ClusterMember member;
 
@@ -60,6 +62,7 @@ public final class Assembly {
                 new SegmentListener(),
                 metrics::announcementSent,
                 settings.frameLimit());
+        this.disk = new DiskRehearsal(loop, host.journal(), programs.findings());
         this.parts = new AgentParts(
                 host.self(),
                 host.address(),
@@ -98,6 +101,11 @@ public final class Assembly {
         return Optional.ofNullable(member);
     }
 
+    /** Starts the work that needs no cluster. Must be called on the loop, once. */
+    public void begin() {
+        disk.start();
+    }
+
     /** Routes subsequent datagrams to {@code next} instead of the member. */
     public void receiveWith(Receiver next) {
         receiver = next;
@@ -105,7 +113,7 @@ public final class Assembly {
 
     /** Creates the member without starting it. */
     public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-        ClusterMember made = new ClusterMember(clusterId, voters, parts, owner);
+        ClusterMember made = new ClusterMember(clusterId, voters, parts, disk, owner);
         member = made;
         return made;
     }
@@ -117,6 +125,7 @@ public final class Assembly {
 
     /** Starts the member of a cluster that the host has founded itself. Must be called on the loop. */
     public void startMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        begin();
         newMember(clusterId, voters, owner).start();
         watchTcp(() -> true);
     }

@@ -19,6 +19,8 @@ import dev.quorumvip.agent.quorum.founding.JoinHandler;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.quorum.nodes.NodeTable;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
+import dev.quorumvip.agent.quorum.proof.RoundTrips;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.AnswerGaps;
 import dev.quorumvip.agent.quorum.session.RenewalPace;
@@ -99,16 +101,19 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final Alarm heartbeats;
     private final NodeTable peers;
     private final AnswerGaps answerGaps = new AnswerGaps();
+    private final RoundTrips roundTrips = new RoundTrips();
+    private final OwnProof proof;
     private Optional<PortWatch> ports = Optional.empty();
 
     private ClusterState lastSeen = ClusterState.unfounded();
     private FeatureLevel levelKnown = FeatureLevel.FIRST;
 
-    ClusterMember(UUID clusterId, VoterSet voters, AgentParts parts, Owner owner) {
+    ClusterMember(UUID clusterId, VoterSet voters, AgentParts parts, DiskRehearsal disk, Owner owner) {
         this.self = parts.self();
         this.clusterId = clusterId;
         this.parts = parts;
         this.owner = owner;
+        this.proof = new OwnProof(parts, disk, roundTrips);
         this.session = new SessionClient(
                 self,
                 clusterId,
@@ -179,6 +184,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         renewals.renew();
         parts.loop().every(COUNT_LEVEL, () -> {
             countLevel();
+            proof.of(session.voters()).ifPresent(own -> {
+                messenger.tellProof(own);
+                parts.metrics().proof(own);
+            });
             parts.metrics().failureTolerance(failureTolerance().map(FailureTolerance::failures));
         });
         definitions.start();
@@ -258,6 +267,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 }
             }
             case Message.Ack ack -> {
+                roundTrips.acknowledged(sender, ack, parts.loop().now());
                 session.answered(sender, ack);
                 leader.acknowledged(sender, ack);
                 if (ack.known().member() == Message.MemberState.UNKNOWN) {
@@ -428,6 +438,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
 
     @Override
     public void renewing(Message.Renew renew) {
+        roundTrips.sent(renew, parts.loop().now());
         peers.heard(renew, parts.address(), parts.loop().now());
         messenger.reporter().renewing(renew.session().epoch(), level());
         session.views().heard(renew);

@@ -54,6 +54,7 @@ public final class Node implements NodeWiring<ClusterMember> {
 
     /** Must be the first call on the loop, after {@link LifecycleMachine#resume}. */
     public void begin() {
+        assembly.begin();
         status.machine().start();
         lifecycle.begin();
     }

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
+import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -25,6 +26,7 @@ import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.Json;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
@@ -206,6 +208,11 @@ final class WarmUpAgent implements RunningMember.Owner {
 
         @Override
         public void bound(Collection<HeldVip> held) {}
+
+        @Override
+        public void rehearse(Consumer<DiskRehearsal.Result> then) {
+            then(() -> then.accept(new DiskRehearsal.Result.Written(Duration.ZERO)));
+        }
 
         @Override
         public void founding(FoundingRecord record, Runnable then) {

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MembershipState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,9 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
 
     /** A node asks to join, although it belongs to another cluster. */
     record JoinerOfOtherCluster(String node, ClusterAddress address) implements OfCluster {}
+
+    /** @param leaseNeeded the lease duration with which the round trip would be short enough */
+    record VoterDistant(String voter, List<String> from, Duration leaseNeeded) implements OfCluster {}
 
     record MemberDrained(String member) implements OfCluster {}
 

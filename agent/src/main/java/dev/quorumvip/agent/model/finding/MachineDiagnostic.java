@@ -24,6 +24,9 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record NoEgress(String error) implements MachineDiagnostic {}
 
+    /** @param error empty unless a write has failed */
+    record DiskTrouble(DiskState state, String error) implements MachineDiagnostic {}
+
     record InterfaceDown(String iface) implements MachineDiagnostic {}
 
     record NoIpv6(String iface, List<String> vips) implements MachineDiagnostic {}

@@ -329,6 +329,17 @@ final class FieldReader {
         return new Message.SegmentReach(name("segment"), code(WireCodes.REACH));
     }
 
+    Proof proof() throws PacketFormatException {
+        return new Proof(
+                code(WireCodes.DISK_STATE),
+                duration("time to sync"),
+                flag("gates"),
+                optional("age", () -> duration("age")),
+                duration("round trip limit"),
+                duration("lease needed"),
+                list("round trips", () -> new Proof.RoundTrip(node("voter"), duration("round trip"))));
+    }
+
     Claimant claimant() throws PacketFormatException {
         return new Claimant(ip("claimed address"), mac(), code(WireCodes.CONFLICT_KIND));
     }

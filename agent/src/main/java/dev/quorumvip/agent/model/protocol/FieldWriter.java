@@ -265,6 +265,16 @@ final class FieldWriter {
         return name(segment.segment(), "segment").code(WireCodes.REACH, segment.reach());
     }
 
+    FieldWriter proof(Proof proof) {
+        return code(WireCodes.DISK_STATE, proof.disk())
+                .duration(proof.sync())
+                .flag(proof.gates())
+                .optional(proof.age(), this::duration)
+                .duration(proof.roundTripLimit())
+                .duration(proof.leaseNeeded())
+                .list(proof.roundTrips(), trip -> node(trip.voter()).duration(trip.duration()), "round trips");
+    }
+
     FieldWriter claimant(Claimant claimant) {
         return ip(claimant.address()).mac(claimant.mac()).code(WireCodes.CONFLICT_KIND, claimant.kind());
     }

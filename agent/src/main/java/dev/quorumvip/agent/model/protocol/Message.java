@@ -497,6 +497,9 @@ public sealed interface Message {
         public static final int MOST_VIPS = 3;
     }
 
+    /** A node reports the results of its rehearsals to the voters. From feature level 5. */
+    record Proofs(UUID clusterId, SessionId session, Proof proof) implements SessionReport {}
+
     /** Nodes share the clients of their VIPs, so that connections can be reset when a VIP moves. From feature level 3. */
     record AboutClients(UUID clusterId, ClientMessage body) implements InCluster {}
 

@@ -132,6 +132,7 @@ public final class MessageCodec {
             case Message.LevelReply m ->
                 out.i64(m.epoch()).level(m.told()).level(m.readable()).flag(m.restarted());
             case Message.Segments m -> out.session(m.session()).list(m.segments(), out::segment, "segments");
+            case Message.Proofs m -> out.session(m.session()).proof(m.proof());
             case Message.Strays m -> out.session(m.session()).list(m.strays(), out::stray, "strays");
             case Message.SettleNotice m -> out.version(m.version()).duration(m.within());
             case Message.Stopping m -> out.i64(m.epoch());
@@ -231,6 +232,7 @@ public final class MessageCodec {
                         in.optional("claimant", in::claimant));
             case SEGMENTS ->
                 new Message.Segments(in.uuid("cluster id"), in.session(), in.list("segments", in::segment));
+            case PROOFS -> new Message.Proofs(in.uuid("cluster id"), in.session(), in.proof());
             case STRAYS -> new Message.Strays(in.uuid("cluster id"), in.session(), in.list("strays", in::stray));
             case TIMINGS -> new Message.Timings(in.uuid("cluster id"), in.session(), in.list("timings", in::timing));
             case DOWNTIMES ->

@@ -22,6 +22,7 @@ public enum MessageType {
     ASK_LEVEL(16),
     LEVEL_REPLY(17),
     STRAYS(18),
+    PROOFS(19),
     DOWNTIMES(22),
     SEGMENTS(23),
     SETTLE_NOTICE(24),
@@ -78,6 +79,7 @@ public enum MessageType {
             case Message.LevelReply m -> LEVEL_REPLY;
             case Message.Strays m -> STRAYS;
             case Message.Segments m -> SEGMENTS;
+            case Message.Proofs m -> PROOFS;
             case Message.SettleNotice m -> SETTLE_NOTICE;
             case Message.Stopping m -> STOPPING;
             case Message.StoppingReply m -> STOPPING_REPLY;

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.protocol;
 
 import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
@@ -56,6 +57,16 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     PeerState.REMOVED));
     static final WireCodes<Severity> SEVERITY =
             new WireCodes<>("severity", List.of(Severity.OK, Severity.INFO, Severity.WARNING, Severity.CRITICAL));
+
+    static final WireCodes<DiskState> DISK_STATE = new WireCodes<>(
+            "disk state",
+            List.of(
+                    DiskState.OK,
+                    DiskState.SLOW,
+                    DiskState.FULL,
+                    DiskState.READ_ONLY,
+                    DiskState.FAILING,
+                    DiskState.HUNG));
 
     static final WireCodes<Reach> REACH =
             new WireCodes<>("reach", List.of(Reach.CONNECTED, Reach.UNSURE, Reach.CUT_OFF));

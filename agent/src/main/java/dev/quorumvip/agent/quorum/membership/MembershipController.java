@@ -281,12 +281,14 @@ public final class MembershipController {
 
     /** How many failures the cluster can tolerate, as this voter sees it. */
     public Tolerance failureTolerance(ClusterState state, long now) {
+        Set<NodeId> live = peers.live(liveSpan, now).keySet();
         return new QuorumHealth(
                         state,
                         consensus.raftMembers().keySet(),
-                        peers.live(liveSpan, now).keySet(),
+                        live,
                         stopping.all(),
                         peers.ports(now),
+                        peers.proofs(live, now),
                         peers.eligible(liveSpan, now),
                         changing(state, now),
                         voterRules.most())
@@ -306,6 +308,9 @@ public final class MembershipController {
                 .collect(Collectors.toSet());
         Set<NodeId> unfit = new HashSet<>(stopping.all());
         ports.ifPresent(watch -> unfit.addAll(watch.withoutTcp()));
+        state.members().keySet().stream()
+                .filter(node -> peers.cannotWrite(node, now))
+                .forEach(unfit::add);
         Set<NodeId> drained = state.members().values().stream()
                 .filter(Member::drained)
                 .map(Member::id)

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.quorum.membership.Tolerance.Cause;
 import dev.quorumvip.agent.quorum.membership.Tolerance.Limit;
 import dev.quorumvip.agent.quorum.nodes.NodeTable.PortResults;
+import dev.quorumvip.agent.quorum.nodes.ProofResults;
 import dev.quorumvip.agent.quorum.reach.PortWatch.Blocked;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Calculates how many failures the cluster survives. After them it must still have a majority of the voters, a majority of
  * the Raft group, enough former voters to settle the last change, and a member that can hold VIPs. Only members
- * that are known to reach each other count.
+ * count that are known to reach each other, and whose rehearsals pass.
  *
  * @param raft the members of the Raft group
  * @param live members that answer
@@ -35,20 +36,25 @@ record QuorumHealth(
         Set<NodeId> live,
         Set<NodeId> stopping,
         PortResults ports,
+        ProofResults proofs,
         Set<NodeId> eligible,
         boolean changing,
         int most) {
 
     Tolerance tolerance() {
         Set<NodeId> healthy = connected();
+        healthy.removeIf(proofs::cannotWrite);
         Tolerance atBest = tolerance(healthy);
-        int certain = healthy.removeAll(ports.untested()) ? tolerance(healthy).failures() : atBest.failures();
-        return certain == atBest.failures()
-                ? atBest
-                : new Tolerance(
-                        certain,
-                        true,
-                        Optional.of(limit(Cause.LINKS_UNTESTED, List.of())).filter(any -> certain == 0));
+        boolean unknown = healthy.removeIf(
+                node -> ports.untested().contains(node) || proofs.missing().contains(node));
+        int certain = unknown ? tolerance(healthy).failures() : atBest.failures();
+        if (certain == atBest.failures()) {
+            return atBest;
+        }
+        Limit limit = proofs.missing().isEmpty()
+                ? limit(Cause.LINKS_UNTESTED, List.of())
+                : limit(Cause.UNPROVEN, proofs.missing());
+        return new Tolerance(certain, true, Optional.of(limit).filter(any -> certain == 0));
     }
 
     /**
@@ -86,13 +92,19 @@ record QuorumHealth(
         if (failures <= 0) {
             return new Tolerance(0, changing, Optional.of(ofQuorum(healthy)));
         }
-        List<NodeId> holders = staying(m -> healthy.contains(m.id()) && eligible.contains(m.id()) && !m.drained());
+        List<NodeId> holders = staying(m ->
+                healthy.contains(m.id()) && eligible.contains(m.id()) && !m.drained() && !proofs.cannotGate(m.id()));
         if (state.vips().isEmpty()) {
             return new Tolerance(failures, changing, Optional.empty());
         }
-        return holders.size() > 1
-                ? new Tolerance(Math.min(failures, holders.size() - 1), changing, Optional.empty())
-                : new Tolerance(0, changing, Optional.of(limit(Cause.TOO_FEW_HOLDERS, holders)));
+        if (holders.size() <= 1) {
+            return new Tolerance(0, changing, Optional.of(limit(Cause.TOO_FEW_HOLDERS, holders)));
+        }
+        TimelyMajorities timely = new TimelyMajorities(state.voters().orElseThrow(), healthy, holders, proofs);
+        List<NodeId> distant = timely.distant();
+        int survived = Math.min(failures, distant.isEmpty() ? holders.size() - 1 : timely.failures());
+        return new Tolerance(
+                survived, changing, survived > 0 ? Optional.empty() : Optional.of(limit(Cause.DISTANT, distant)));
     }
 
     private static int beyondMajority(Set<NodeId> group, Set<NodeId> healthy) {
@@ -117,6 +129,12 @@ record QuorumHealth(
         return Stream.of(
                         limit(Cause.SILENT, staying(mayVote.and(m -> !live.contains(m.id())))),
                         limit(Cause.STOPPING, staying(mayVote.and(m -> stopping.contains(m.id())))),
+                        limit(Cause.DISK, staying(mayVote.and(m -> proofs.cannotWrite(m.id())))),
+                        // A port test takes a very long round trip for a blocked port.
+                        limit(
+                                Cause.DISTANT,
+                                staying(mayVote.and(
+                                        m -> !healthy.contains(m.id()) && proofs.isDistant(m.id(), eligible)))),
                         limit(Cause.BLOCKED, staying(mayVote.and(m -> !healthy.contains(m.id())))),
                         limit(Cause.DRAINED, staying(mayVote.and(Member::drained))))
                 .filter(limit -> !limit.nodes().isEmpty())
@@ -131,9 +149,13 @@ record QuorumHealth(
                 .toList();
     }
 
-    private Limit limit(Cause cause, List<NodeId> nodes) {
+    private Limit limit(Cause cause, Collection<NodeId> nodes) {
         List<String> voters = names(state.voters().orElseThrow().members().keySet());
-        return new Limit(cause, names(nodes), voters.stream().findFirst().filter(any -> voters.size() == 1));
+        return new Limit(
+                cause,
+                names(nodes),
+                voters.stream().findFirst().filter(any -> voters.size() == 1),
+                proofs.leaseNeeded(eligible));
     }
 
     private List<String> names(Collection<NodeId> nodes) {

@@ -69,10 +69,10 @@ public final class SuccessorChooser {
         this.eligibleSpan = eligibleSpan;
     }
 
-    /** A node that is stopping is no heir, because another election would follow. */
+    /** A node that is stopping or cannot write is no successor, because another election would follow. */
     public Successors at(ClusterState state, long now) {
         Set<NodeId> able = peers.eligible(eligibleSpan, now).stream()
-                .filter(node -> !applies(passedOverUntil, node, now))
+                .filter(node -> !applies(passedOverUntil, node, now) && !peers.cannotWrite(node, now))
                 .collect(Collectors.toSet());
         Set<NodeId> secondChoice = able.stream()
                 .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now) || losses.isLossy(node))

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.membership;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,12 +12,17 @@ import java.util.Optional;
  */
 public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
 
-    /** @param nodes the names of the affected members */
-    public record Limit(Cause cause, List<String> nodes, Optional<String> onlyVoter) {}
+    /**
+     * @param nodes the names of the affected members
+     * @param leaseNeeded the lease duration with which no voter would be too distant
+     */
+    public record Limit(Cause cause, List<String> nodes, Optional<String> onlyVoter, Duration leaseNeeded) {}
 
     public enum Cause {
         VOTERS_CHANGING,
         LINKS_UNTESTED,
+        /** The nodes have not reported the results of their rehearsals yet. */
+        UNPROVEN,
         /** The setting {@code max-voters} is 1. */
         ONE_VOTER_ALLOWED,
         /** The nodes are the only members. */
@@ -27,6 +33,10 @@ public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
         STOPPING,
         /** The nodes run, but a link between them and a voter is blocked. */
         BLOCKED,
+        /** The nodes cannot write to their disks. */
+        DISK,
+        /** The nodes' votes arrive too late for a failover. */
+        DISTANT,
         DRAINED,
         /** Only these nodes can hold VIPs. */
         TOO_FEW_HOLDERS,

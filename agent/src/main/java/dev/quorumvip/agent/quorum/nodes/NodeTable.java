@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Abilities;
 import dev.quorumvip.agent.model.protocol.Message.Findings;
 import dev.quorumvip.agent.model.protocol.Message.Renew;
@@ -20,6 +21,7 @@ import dev.quorumvip.agent.model.protocol.Message.SessionReport;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Strays;
 import dev.quorumvip.agent.model.protocol.Message.Unreachable;
+import dev.quorumvip.agent.model.protocol.Proof;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.quorum.reach.PortWatch.Blocked;
 import dev.quorumvip.agent.quorum.reach.PortWatch.Protocol;
@@ -67,6 +69,7 @@ public final class NodeTable {
         private @Nullable Report<AbilityReport> abilities;
         private @Nullable Report<AbilityReport> newestAbilities;
         private @Nullable Report<Unreachable> ports;
+        private @Nullable Report<Proof> proof;
         private final Map<InetAddress, Report<Stray>> strays = new HashMap<>();
         private final SortedMap<Integer, Report<Finding>> findings = new TreeMap<>();
     }
@@ -119,6 +122,10 @@ public final class NodeTable {
         return switch (report) {
             case Abilities page -> store(row, page, now);
             case Segments page -> store(page, now);
+            case Message.Proofs page -> {
+                row.proof = new Report<>(page.proof(), row.epoch, now);
+                yield false;
+            }
             case Strays page -> {
                 row.strays
                         .values()
@@ -262,6 +269,32 @@ public final class NodeTable {
 
     public Optional<AbilityReport> abilities(NodeId node, long now) {
         return find(node).flatMap(row -> valid(row, row.abilities, ABILITIES, now));
+    }
+
+    /** The results of the node's rehearsals, as it reported them last. */
+    public Optional<Proof> proof(NodeId node, long now) {
+        return find(node).flatMap(row -> valid(row, row.proof, ReportKind.PROOFS, now));
+    }
+
+    /** How long ago all of the node's rehearsals had passed. */
+    public Optional<Duration> proofAge(NodeId node, long now) {
+        return find(node)
+                .map(row -> row.proof)
+                .flatMap(report -> report.content.age().map(age -> age.plusNanos(now - report.atNanos)));
+    }
+
+    /** Whether the node reports that its disk cannot be written. */
+    public boolean cannotWrite(NodeId node, long now) {
+        return proof(node, now).filter(proof -> !proof.disk().isWritable()).isPresent();
+    }
+
+    /** The proofs of these nodes. */
+    public ProofResults proofs(Set<NodeId> nodes, long now) {
+        Map<NodeId, Proof> reported = new HashMap<>();
+        Set<NodeId> missing = new HashSet<>();
+        nodes.forEach(
+                node -> proof(node, now).ifPresentOrElse(proof -> reported.put(node, proof), () -> missing.add(node)));
+        return new ProofResults(reported, level.covers(FeatureLevel.FIFTH) ? missing : Set.of());
     }
 
     /** The nodes that watch or have watched a segment. */

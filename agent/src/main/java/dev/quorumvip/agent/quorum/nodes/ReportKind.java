@@ -17,6 +17,7 @@ public enum ReportKind {
     /** Voters of 0.3.0 expect one every second. */
     PORTS(Duration.ofSeconds(1), Duration.ofSeconds(5)),
     STRAYS,
+    PROOFS,
     FINDINGS;
 
     /** Long enough to tolerate the loss of three consecutive repetitions. */

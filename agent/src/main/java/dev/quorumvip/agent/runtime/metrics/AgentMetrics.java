@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.runtime.metrics;
 
+import dev.quorumvip.agent.model.protocol.Proof;
 import dev.quorumvip.agent.runtime.HolderMetrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
@@ -64,6 +65,7 @@ public final class AgentMetrics implements HolderMetrics {
     private final AtomicLong term;
     private final AtomicLong featureLevel;
     private volatile double failureTolerance = Double.NaN;
+    private final ProofMetrics proofs;
     private final LabelledGauges keptDown;
     private final LabelledGauges holders;
     private final LabelledGauges kept;
@@ -78,6 +80,7 @@ public final class AgentMetrics implements HolderMetrics {
     public AgentMetrics(PrometheusMeterRegistry registry, String version) {
         this.registry = registry;
         meters = new Meters(registry);
+        proofs = new ProofMetrics(meters);
         renewalRoundTrip = meters.timer(
                 "quorumvip.renewal.round.trip",
                 "Time from sending a renewal to its acknowledgement by a majority",
@@ -200,6 +203,11 @@ public final class AgentMetrics implements HolderMetrics {
     /** Sets whether the last change of voters has still to take full effect. Until then there is no other. */
     public void settling(boolean unfinished) {
         settling.set(unfinished ? 1 : 0);
+    }
+
+    /** Sets the results of this node's rehearsals. */
+    public void proof(Proof own) {
+        proofs.show(own);
     }
 
     /** Sets how many failures the cluster survives; empty if this node cannot tell. */

@@ -1,9 +1,12 @@
 package dev.quorumvip.agent.serving.fence;
 
 import dev.quorumvip.agent.model.ClockSlew;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import java.time.Duration;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The times that the lease protocol has to keep with the present fence, and the lifetime of addresses.
@@ -49,6 +52,25 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
         Duration window = shorter(longer(timing.renewInterval(), SHORTEST_WINDOW), lease);
         Duration lifetime = AddressTable.wholeSeconds(lease);
         return new FencePlan(window, lifetime, longer(window.plus(offWithin(lifetime)), lease));
+    }
+
+    /**
+     * A lease duration that lets a node bind addresses despite this round trip, with a margin of a fifth: a profile's if one is
+     * long enough, or else whole seconds.
+     */
+    public static Duration leaseFor(Duration roundTrip, boolean kernelFence) {
+        Duration needed = roundTrip.plus(roundTrip.dividedBy(5));
+        Stream<LeaseTiming> longer = LongStream.rangeClosed(3, LeaseTiming.LONGEST_LEASE.toSeconds())
+                .mapToObj(Duration::ofSeconds)
+                .map(lease -> new LeaseTiming(lease, lease.dividedBy(LeaseTiming.RENEWALS_PER_LEASE)));
+        return Stream.concat(Stream.of(FailoverProfile.values()).map(FailoverProfile::timing), longer)
+                .filter(timing -> (kernelFence ? byKernelFence(timing) : byAddressLifetime(timing))
+                                .bindWindow()
+                                .compareTo(needed)
+                        >= 0)
+                .map(LeaseTiming::leaseDuration)
+                .findFirst()
+                .orElse(LeaseTiming.LONGEST_LEASE);
     }
 
     /** The time after which an address with this lifetime is certainly removed. */

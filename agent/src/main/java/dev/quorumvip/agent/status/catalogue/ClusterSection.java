@@ -93,6 +93,13 @@ final class ClusterSection {
                 FindingCode.JOIN_BLOCKED.of(
                         "node " + node + " at " + address + " asks to join, but belongs to another cluster",
                         "stop its agent and reset its data directory, or correct the addresses of its members");
+            case Diagnostic.VoterDistant(var voter, var from, var lease) ->
+                FindingCode.VOTER_DISTANT
+                        .of(
+                                "voter " + voter + " is too far away: its vote arrives too late for a failover to "
+                                        + Names.listed(from),
+                                ToleranceText.slowerTiming(lease))
+                        .about(voter);
             case Diagnostic.MemberDrained(var member) ->
                 FindingCode.MEMBER_DRAINED
                         .of(

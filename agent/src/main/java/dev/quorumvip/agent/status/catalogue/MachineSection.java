@@ -43,6 +43,7 @@ final class MachineSection {
                         "source NAT could not be set up, so outgoing connections do not use virtual IPs as their source address: "
                                 + error,
                         READ_LOG);
+            case MachineDiagnostic.DiskTrouble disk -> disk(disk);
             case MachineDiagnostic.InterfaceDown(var iface) ->
                 FindingCode.INTERFACE_DOWN.of(
                         "interface " + iface + " is missing, down or without carrier: this node cannot hold VIPs",
@@ -174,6 +175,31 @@ final class MachineSection {
                                         .orElse("whose nodeSelector does not match the new labels"),
                         "move the virtual IP or drain this node first, and reload again");
         };
+    }
+
+    private static Finding disk(MachineDiagnostic.DiskTrouble disk) {
+        String repair = "read the kernel's log, and repair the disk";
+        return switch (disk.state()) {
+            case OK, SLOW ->
+                FindingCode.DISK_SLOW.of(
+                        "this node's disk is slow: a sync takes 100 ms or more, and a failover may wait for up to ten syncs",
+                        "find the process that keeps the disk busy, or move the data directory to a faster disk");
+            case FULL -> unwritable("is full", disk, "free space on the file system of the data directory");
+            case READ_ONLY -> unwritable("is read-only", disk, repair + ". Then remount the file system read-write");
+            case FAILING ->
+                unwritable(
+                        "cannot be written",
+                        disk,
+                        "check that the data directory exists and belongs to the agent's user. Otherwise " + repair);
+            case HUNG -> unwritable("does not finish a write", disk, repair + " or the connection to its storage");
+        };
+    }
+
+    private static Finding unwritable(String predicate, MachineDiagnostic.DiskTrouble disk, String advice) {
+        return FindingCode.DISK_FAILING.of(
+                "this node's disk " + predicate + ", so the node cannot take part in a failover"
+                        + (disk.error().isEmpty() ? "" : ": " + disk.error()),
+                advice);
     }
 
     private static Finding noRaft(InetAddress peer, String reason, String advice) {

@@ -1,7 +1,13 @@
 package dev.quorumvip.agent.status.catalogue;
 
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.membership.Tolerance;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.FailureTolerance;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Why a cluster tolerates no failure, and what to do about it. */
 public final class ToleranceText {
@@ -12,6 +18,17 @@ public final class ToleranceText {
                 tolerance.failures(),
                 tolerance.changing(),
                 tolerance.limit().map(ToleranceText::advice).orElse(null));
+    }
+
+    /** The advice for a voter that is too distant. */
+    static String slowerTiming(Duration lease) {
+        String settings = Stream.of(FailoverProfile.values())
+                .filter(profile -> profile.timing().leaseDuration().equals(lease))
+                .map(profile -> "'failover-profile: " + profile.name().toLowerCase(Locale.ROOT) + "'")
+                .findFirst()
+                .orElse("'lease-duration: " + DurationText.of(lease) + "' and 'renew-interval: "
+                        + DurationText.of(lease.dividedBy(LeaseTiming.RENEWALS_PER_LEASE)) + "'");
+        return "set " + settings + " on all machines, or add a machine that is closer";
     }
 
     private static String advice(Tolerance.Limit limit) {
@@ -34,6 +51,12 @@ public final class ToleranceText {
                 "the agent on " + nodes + " is stopping. Start it again when it has stopped, or add a machine";
             case BLOCKED ->
                 "a link between " + nodes + " and a voter is blocked. Open the ports that 'quorumvip status' names";
+            case UNPROVEN -> "a failover has not been rehearsed on " + nodes + " yet; wait a few seconds";
+            case DISK ->
+                "the disk of " + nodes + " cannot be written. Free space there, repair the disk, or add a machine";
+            case DISTANT ->
+                "the round trip to " + nodes + " is too long for a failover. "
+                        + Names.capitalized(slowerTiming(limit.leaseNeeded()));
             case DRAINED -> only + "undrain " + nodes + ", or add machines";
             case TOO_FEW_HOLDERS ->
                 (limit.nodes().isEmpty() ? "no member" : "only " + nodes)

@@ -12,6 +12,7 @@ import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.model.protocol.Message.AcceptedFounder;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Ballot;
@@ -97,6 +98,19 @@ public final class RandomMessages {
                         session(),
                         some(20, () -> new Message.SegmentReach(text(3), one(Message.Reach.values())))
                                 .toList());
+            case PROOFS ->
+                new Message.Proofs(
+                        uuid(),
+                        session(),
+                        new Proof(
+                                one(DiskState.values()),
+                                duration(),
+                                random.nextBoolean(),
+                                maybe(this::duration),
+                                duration(),
+                                duration(),
+                                some(7, () -> new Proof.RoundTrip(node(), duration()))
+                                        .toList()));
             case STRAYS ->
                 new Message.Strays(
                         uuid(),

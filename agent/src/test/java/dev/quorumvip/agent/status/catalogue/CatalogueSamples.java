@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.Harm;
 import dev.quorumvip.agent.model.finding.Outage;
@@ -16,6 +17,7 @@ import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.Obstacle;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +64,16 @@ final class CatalogueSamples {
                 new Diagnostic.Removed(),
                 new Diagnostic.NameNotChanged("a", "b"),
                 new Diagnostic.MemberSilent("b", ADDRESS.toString()),
+                new Diagnostic.VoterDistant("c", List.of("a", "b"), Duration.ofSeconds(2)),
+                new Diagnostic.VoterDistant("c", List.of("a"), Duration.ofSeconds(4)),
+                new MachineDiagnostic.DiskTrouble(DiskState.SLOW, ""),
+                new MachineDiagnostic.DiskTrouble(
+                        DiskState.FULL, "/var/lib/quorumvip/rehearsal: No space left on device"),
+                new MachineDiagnostic.DiskTrouble(
+                        DiskState.READ_ONLY, "/var/lib/quorumvip/rehearsal: Read-only file system"),
+                new MachineDiagnostic.DiskTrouble(
+                        DiskState.FAILING, "/var/lib/quorumvip/rehearsal: Input/output error"),
+                new MachineDiagnostic.DiskTrouble(DiskState.HUNG, ""),
                 new Diagnostic.MemberDrained("b"),
                 new Diagnostic.OlderRelease("b"),
                 new Diagnostic.PortBlocked(List.of("a"), "b", ADDRESS, "UDP"),

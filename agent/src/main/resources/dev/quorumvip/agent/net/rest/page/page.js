@@ -90,6 +90,16 @@ function conditionOf(member) {
     return member.drained ? ['drained', 'drained'] : ['live', 'answers'];
 }
 
+/** The member's latest rehearsal of a failover. */
+function proofOf({ proof }) {
+    if (!proof) {
+        return [];
+    }
+    const age = proof.lastPassedMillisAgo === null ? 'never proven' : `proven ${Math.round(proof.lastPassedMillisAgo / 1000)} s ago`;
+    const writable = proof.disk === 'OK' || proof.disk === 'SLOW';
+    return [age, `disk ${writable ? `${proof.syncMillis} ms` : proof.disk.toLowerCase().replace('_', '-')}`];
+}
+
 function drawMachines(status) {
     const places = Map.groupBy(status.vips, placeOf);
     const wasAt = still.matches ? new Map() : new Map([...chips].map(([name, chip]) => [name, chip.getBoundingClientRect()]));
@@ -101,6 +111,7 @@ function drawMachines(status) {
                 status.quorum.state === 'CONFIRMED' && status.leader?.id === member.id && 'leads',
                 member.role !== 'voter' && (member.session === 'UNKNOWN' ? `was ${member.role}` : member.role),
                 member.self && 'serves this page',
+                ...proofOf(member),
             ];
             return { key: member.id, name: member.name, state, about: [condition, ...tags].filter(Boolean).join(' · ') };
         }),

@@ -1,0 +1,157 @@
+package dev.quorumvip.agent.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.DiskState;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.nodes.ReportKind;
+import dev.quorumvip.agent.testkit.NoLogging;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Machines that half work: the failure tolerance, the votes and the placement follow the members' rehearsals. */
+@ExtendWith(NoLogging.class)
+class ProofSimulationTest {
+    private static final Duration SHOWS_WITHIN = Duration.ofSeconds(30);
+
+    @ParameterizedTest
+    @EnumSource(names = {"FULL", "READ_ONLY", "FAILING", "HUNG"})
+    void aVoterThatCannotWriteDoesNotCountUntilItIsRepaired(DiskState fault) {
+        CalmCluster cluster = formed(3, FailoverProfile.BALANCED);
+        cluster.machine(2).medium.fail(fault);
+        cluster.world.time.pass(SHOWS_WITHIN);
+        assertThat(cluster.statements()).isNotEmpty().allSatisfy(said -> {
+            assertThat(said.failures()).isZero();
+            assertThat(said.advice()).contains("disk", cluster.name(2));
+        });
+        assertThat(cluster.holder()).isZero();
+
+        cluster.machine(2).medium.repair();
+        cluster.world.time.pass(SHOWS_WITHIN);
+        assertSurvives(cluster, 1);
+    }
+
+    @Test
+    void aSlowDiskCountsAndMovesNothing() {
+        CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
+        int entries = cluster.world.raft.log.lastIndex();
+        cluster.world.machines().forEach(machine -> machine.medium.sync = Duration.ofSeconds(1));
+        for (int second = 0; second < 90; second++) {
+            cluster.world.time.pass(Duration.ofSeconds(1));
+            assertSurvives(cluster, 1);
+        }
+        assertThat(cluster.world.raft.log.lastIndex()).isEqualTo(entries);
+    }
+
+    @Test
+    void oneStalledWriteMovesNoVoteAndNoVip() {
+        CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
+        int entries = cluster.world.raft.log.lastIndex();
+        cluster.machine(0).medium.fail(DiskState.HUNG);
+        assertThat(cluster.await(() -> cluster.statements().stream().anyMatch(said -> said.failures() == 0)))
+                .isTrue();
+        cluster.world.time.pass(Duration.ofSeconds(10));
+        cluster.machine(0).medium.repair();
+        cluster.world.time.pass(SHOWS_WITHIN.multipliedBy(2));
+
+        assertThat(cluster.world.raft.log.lastIndex()).isEqualTo(entries);
+        assertSurvives(cluster, 1);
+    }
+
+    @Test
+    void aSpareThatCannotWriteGetsNoVote() {
+        CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
+        VoterSet voters = cluster.state().voters().orElseThrow();
+        cluster.world.machines().stream()
+                .filter(machine -> !voters.contains(machine.node))
+                .forEach(spare -> spare.medium.fail(DiskState.FULL));
+        cluster.world.time.pass(SHOWS_WITHIN);
+        cluster.machine(0).kill();
+        cluster.world.time.pass(SHOWS_WITHIN);
+
+        assertThat(cluster.state().voters()).contains(voters);
+        assertThat(cluster.world.raft.members().keySet())
+                .isEqualTo(voters.members().keySet());
+        assertThat(cluster.servesWithout(0)).isTrue();
+    }
+
+    @Test
+    void aFailoverAvoidsAMachineThatCannotWrite() {
+        CalmCluster cluster = formed(5, FailoverProfile.BALANCED);
+        cluster.machine(1).medium.fail(DiskState.FULL);
+        cluster.world.time.pass(SHOWS_WITHIN);
+        cluster.machine(0).kill();
+        assertThat(cluster.comesToServeWithout(0, 1)).isTrue();
+    }
+
+    @ParameterizedTest(name = "{0}, {1} ms")
+    @CsvSource({
+        "BALANCED, 230, ",
+        "BALANCED, 300, 'failover-profile: conservative'",
+        "BALANCED, 700, 'failover-profile: conservative'",
+        "FAST, 120, 'failover-profile: balanced'",
+        "CONSERVATIVE, 700, ",
+        "CONSERVATIVE, 1100, 'lease-duration: 3s'"
+    })
+    void aDistantVoterCountsOnlyIfTheFailoverWorks(
+            FailoverProfile profile, int roundTripMillis, @Nullable String setting) {
+        CalmCluster cluster = formed(3, profile);
+        cluster.world.raft.lead(cluster.machine(1).node);
+        cluster.world.network.moveAway(cluster.machine(2), Duration.ofMillis(roundTripMillis));
+        cluster.world.time.pass(SHOWS_WITHIN);
+        // A voter that cannot keep its lease opens one session after another, so replicas are rarely up to date.
+        cluster.await(() -> cluster.statements().size() > 1, Duration.ofMillis(10));
+        assertSurvives(cluster, setting == null ? 1 : 0);
+        if (setting != null) {
+            assertThat(cluster.statements())
+                    .allSatisfy(said -> assertThat(said.advice()).contains(cluster.name(2), setting));
+        }
+
+        cluster.machine(0).kill();
+        assertThat(cluster.comesToServeWithout(0)).isEqualTo(setting == null);
+    }
+
+    @Test
+    void aDistantVoterOfFiveCostsOneFailure() {
+        CalmCluster cluster = formed(5, FailoverProfile.BALANCED);
+        cluster.world.network.moveAway(cluster.machine(4), Duration.ofMillis(300));
+        cluster.world.time.pass(SHOWS_WITHIN);
+        assertSurvives(cluster, 1);
+    }
+
+    @Test
+    void aMemberWithoutAProofDoesNotCount() {
+        CalmCluster cluster = formed(3, FailoverProfile.BALANCED);
+        NodeId mute = cluster.machine(2).node;
+        cluster.world.network.filter(message -> Optional.of(message)
+                .filter(any -> !(message instanceof Message.Proofs report
+                        && report.session().node().equals(mute))));
+        cluster.world.time.pass(ReportKind.LIFETIME);
+        assertThat(cluster.statements())
+                .filteredOn(said -> said.failures() == 0)
+                .hasSize(2);
+    }
+
+    private static void assertSurvives(CalmCluster cluster, int failures) {
+        assertThat(cluster.statements())
+                .isNotEmpty()
+                .allSatisfy(
+                        said -> assertThat(said.failures()).as(said::toString).isEqualTo(failures));
+    }
+
+    private static CalmCluster formed(int machines, FailoverProfile profile) {
+        CalmCluster cluster = new CalmCluster(machines, profile, Optional::of);
+        cluster.form(machines);
+        cluster.world.time.pass(Duration.ofSeconds(8));
+        return cluster;
+    }
+}
