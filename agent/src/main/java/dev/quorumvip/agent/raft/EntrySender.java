@@ -6,6 +6,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -18,8 +19,10 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
@@ -32,10 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the leader's log to a follower: one request after the other, each with all entries that there are. A follower that is
+ * Sends the leader's log to a follower: one request after the other, each with all waiting entries of one term. A follower that is
  * too far behind gets a snapshot first. What was not answered is sent again.
  */
-final class EntrySender extends LogAppenderBase {
+final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
     private static final Logger log = LoggerFactory.getLogger(EntrySender.class);
 
     private static final Duration WARN_EACH = Duration.ofMinutes(1);
@@ -71,6 +74,7 @@ final class EntrySender extends LogAppenderBase {
     /** When it was last logged that the follower takes no entries; null while it does. */
     private @Nullable Timestamp warned;
 
+    private volatile boolean awaitsWrite;
     private int commitsToTell;
     private long commitSent = RaftLog.INVALID_LOG_INDEX;
 
@@ -87,6 +91,11 @@ final class EntrySender extends LogAppenderBase {
     @Override
     public Comparator<Long> getCallIdComparator() {
         return CallId.getComparator();
+    }
+
+    @Override
+    public boolean awaitsWrite() {
+        return awaitsWrite;
     }
 
     /** Not by Ratis' own signal, which is lost on a thread that is just about to wait for it. */
@@ -182,15 +191,22 @@ final class EntrySender extends LogAppenderBase {
             return 0;
         }
         long committed = getRaftLog().getLastCommittedIndex();
-        AppendEntriesRequestProto request = newAppendEntriesRequest(CallId.getAndIncrement(), false);
-        if (request == null) {
+        AppendEntriesRequestProto all = newAppendEntriesRequest(CallId.getAndIncrement(), false);
+        if (all == null) {
             return SOON_MILLIS;
         }
+        AppendEntriesRequestProto request = ofOneTerm(all);
         resetHeartbeatTrigger();
         Timestamp sent = Timestamp.currentTime();
         FollowerInfo follower = getFollower();
         follower.updateLastRpcSendTime(request.getEntriesCount() == 0);
-        AppendEntriesReplyProto reply = rpc.appendEntries(request);
+        AppendEntriesReplyProto reply;
+        awaitsWrite = request.getEntriesCount() > 0;
+        try {
+            reply = rpc.appendEntries(request);
+        } finally {
+            awaitsWrite = false;
+        }
         if (warned != null) {
             warned = null;
             log.atInfo().addKeyValue("address", follower.getPeer().getAddress()).log("the follower answers again");
@@ -200,6 +216,22 @@ final class EntrySender extends LogAppenderBase {
         follower.updateLastRespondedAppendEntriesSendTime(sent);
         take(request, reply);
         return hasAppendEntries() ? 0 : getHeartbeatWaitTimeMs();
+    }
+
+    /** The follower begins a log segment for each term, with two syncs. No timeout would cover any number of them. */
+    private static AppendEntriesRequestProto ofOneTerm(AppendEntriesRequestProto request) {
+        List<LogEntryProto> entries = request.getEntriesList();
+        if (entries.isEmpty()
+                || entries.getFirst().getTerm() == entries.getLast().getTerm()) {
+            return request;
+        }
+        long term = entries.getFirst().getTerm();
+        return request.toBuilder()
+                .clearEntries()
+                .addAllEntries(entries.stream()
+                        .takeWhile(entry -> entry.getTerm() == term)
+                        .toList())
+                .build();
     }
 
     private void take(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws InterruptedException {

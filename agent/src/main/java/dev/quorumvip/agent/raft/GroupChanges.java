@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
@@ -42,6 +41,12 @@ final class GroupChanges implements AutoCloseable {
 
     /** Ratis itself gives up a new peer that does not answer, but may notice it this much later. */
     private static final Duration ENDED_BY_RATIS = Duration.ofSeconds(3);
+
+    /** A new peer syncs twice for each term in the log. If that takes longer, the next attempt continues from there. */
+    private static final int CHANGE_SYNCS = 40;
+
+    /** The successor writes the last entry (2) and its vote (2), this peer votes (2), and the new term reaches it (2). */
+    private static final int TRANSFER_SYNCS = 8;
 
     private final LocalPeer local;
     private final RaftGroupId group;
@@ -81,7 +86,7 @@ final class GroupChanges implements AutoCloseable {
         SetConfigurationRequest request =
                 new SetConfigurationRequest(clientId, local.id(), group, callIds.incrementAndGet(), arguments);
         CompletableFuture<Void> done =
-                run(() -> local.server().setConfigurationAsync(request), timeout.plus(ENDED_BY_RATIS));
+                run(() -> local.server().setConfigurationAsync(request), timeout.plus(ENDED_BY_RATIS), CHANGE_SYNCS);
         var unused = done.exceptionally(failure -> {
             if (failure instanceof RaftChangeException change) {
                 beginAnew(change.reason(), difference);
@@ -113,8 +118,8 @@ final class GroupChanges implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new RaftChangeException(Reason.REFUSED, "node " + node + " is not in the Raft group", null));
         }
-        CompletableFuture<Void> done =
-                run(() -> local.server().transferLeadershipAsync(transfer(to.getId())), transferTimeout);
+        CompletableFuture<Void> done = run(
+                () -> local.server().transferLeadershipAsync(transfer(to.getId())), transferTimeout, TRANSFER_SYNCS);
         var unused = done.exceptionally(failure -> {
             giveUpTransfer(failure);
             return null;
@@ -142,24 +147,29 @@ final class GroupChanges implements AutoCloseable {
     }
 
     CompletableFuture<Void> stepDown() {
-        return run(() -> local.server().transferLeadershipAsync(transfer(null)), timeout);
+        return run(() -> local.server().transferLeadershipAsync(transfer(null)), timeout, TRANSFER_SYNCS);
     }
 
     private TransferLeadershipRequest transfer(@Nullable RaftPeerId to) {
         return new TransferLeadershipRequest(
-                clientId, local.id(), group, callIds.incrementAndGet(), to, timeout.toMillis());
+                clientId,
+                local.id(),
+                group,
+                callIds.incrementAndGet(),
+                to,
+                timeout.plus(SlowestDisk.longest(TRANSFER_SYNCS)).toMillis());
     }
 
     private interface Change {
         CompletableFuture<RaftClientReply> start() throws IOException;
     }
 
-    private CompletableFuture<Void> run(Change change, Duration limit) {
+    private CompletableFuture<Void> run(Change change, Duration limit, int syncs) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         try {
             threads.execute(() -> {
                 try {
-                    RaftClientReply reply = change.start().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                    RaftClientReply reply = local.disks().await(change.start(), limit, syncs);
                     if (reply.isSuccess()) {
                         done.complete(null);
                     } else {
@@ -167,7 +177,10 @@ final class GroupChanges implements AutoCloseable {
                     }
                 } catch (TimeoutException e) {
                     done.completeExceptionally(new RaftChangeException(
-                            Reason.TIMED_OUT, "not finished within " + limit.toMillis() + " ms", e));
+                            Reason.TIMED_OUT,
+                            "not finished within "
+                                    + local.disks().extend(limit, syncs).toMillis() + " ms",
+                            e));
                 } catch (InterruptedException e) {
                     done.completeExceptionally(new RaftChangeException(
                             Reason.NOT_LEADER, "the Raft peer was closed during the change", e));

@@ -38,11 +38,17 @@ import org.jspecify.annotations.Nullable;
 final class LeaderCall {
     private static final Duration PAUSE = Duration.ofMillis(25);
 
+    /** An entry may wait for the one before it. */
+    private static final int ATTEMPT_SYNCS = 2;
+
+    /** An election (5) may come first. */
+    private static final int SYNCS = 5 + ATTEMPT_SYNCS;
+
     private final LeaderCalls calls;
     private final RaftClientRequest.Type type;
     private final Message message;
     private final long callId;
-    private final long deadlineNanos;
+    private final long begunNanos = System.nanoTime();
 
     private final Map<RaftPeerId, RaftPeer> learned = new LinkedHashMap<>();
     private @Nullable RaftPeer suggested;
@@ -62,7 +68,6 @@ final class LeaderCall {
         this.type = type;
         this.message = message;
         this.callId = callId;
-        this.deadlineNanos = System.nanoTime() + calls.timeout.toNanos();
         RaftPeerId seen = calls.seenLeader();
         this.suggested = seen == null ? calls.lastLeader : calls.known().get(seen);
     }
@@ -87,14 +92,18 @@ final class LeaderCall {
         }
 
         throw new NoQuorumException(
-                "the request timed out after " + calls.timeout.toMillis()
+                "the request timed out after " + timeout().toMillis()
                         + " ms while waiting for a leader that has a majority. Last attempt: " + problem.getMessage()
                         + ". Changes are possible again when a majority is back",
                 problem);
     }
 
     private long remainingNanos() {
-        return deadlineNanos - System.nanoTime();
+        return timeout().toNanos() - (System.nanoTime() - begunNanos);
+    }
+
+    private Duration timeout() {
+        return calls.local.disks().extend(calls.timeout, SYNCS);
     }
 
     private @Nullable RaftPeer next() {
@@ -157,7 +166,9 @@ final class LeaderCall {
     }
 
     private RaftClientReply there(RaftPeer target, RaftPeer through) throws IOException, InterruptedException {
-        long nanos = Math.min(remainingNanos(), calls.attemptTimeout.toNanos());
+        long nanos = Math.min(
+                remainingNanos(),
+                calls.local.disks().extend(calls.attemptTimeout, ATTEMPT_SYNCS).toNanos());
         return untilAnotherLeads(
                 target, calls.threads.submit(() -> calls.local.rpc().ask(through, request(target, nanos))));
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import java.time.Duration;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Notices that this peer was removed from the Raft group, or never became part of it, when no other peer says so.
@@ -28,12 +29,18 @@ final class LeftBehind {
 
     /** Whether this peer has to start anew, with an empty log. */
     boolean look(long now) {
-        long next = local.division().getRaftLog().getNextIndex();
-        if (next != entries || !local.wasRemoved()) {
+        RaftLog log = local.division().getRaftLog();
+        long next = log.getNextIndex();
+        // The leader sends nothing while this peer still writes.
+        if (next != entries || log.getFlushIndex() < next - 1 || !local.wasRemoved()) {
             entries = next;
             sinceNanos = now;
             othersHaveLeader = false;
         }
-        return othersHaveLeader && now - sinceNanos > PATIENCE.toNanos();
+        return othersHaveLeader
+                && now - sinceNanos
+                        > local.disks()
+                                .extend(PATIENCE, SlowestDisk.REQUEST_SYNCS)
+                                .toNanos();
     }
 }

@@ -62,6 +62,8 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .build();
             RaftServer.Division division = server.getDivision(groupId);
             RatisPatches.writeFilesBy(division, writes::replace);
+            SlowestDisk disks = ((RaftRpc) server.getServerRpc()).disks();
+            RatisPatches.useTimeouts(division, new ElectionTimeouts(division.properties(), division.getInfo(), disks));
             server.start();
             RatisPatches.watchLogWrites(division, writes::awaitRoom, config.disk());
             RatisPatches.keepApplySignals(division);
@@ -147,6 +149,10 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
     /** The way to other peers. */
     RaftRpc rpc() {
         return (RaftRpc) server.getServerRpc();
+    }
+
+    SlowestDisk disks() {
+        return rpc().disks();
     }
 
     CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {

@@ -49,8 +49,8 @@ final class PeerWatch implements AutoCloseable {
     private final SilentPeers silent;
     private final QuietSnapshots snapshots;
     private final StuckLog stuck = new StuckLog();
-    private final long stallNanos;
     private final ScheduledExecutorService thread = Threads.scheduler("raft-watch");
+    private final Duration stall;
 
     private long lookedAt = System.nanoTime();
     private long watched;
@@ -67,9 +67,8 @@ final class PeerWatch implements AutoCloseable {
         this.left = new LeftBehind(local);
         this.silent = new SilentPeers(local);
         this.snapshots = new QuietSnapshots(local);
-        // Twice the time that the others need to elect a leader, plus one sync of a slow disk.
-        this.stallNanos =
-                config.timing().electionMax().multipliedBy(2).plusMillis(200).toNanos();
+        // More than twice the time that the others need to elect a leader.
+        this.stall = config.timing().electionMax().multipliedBy(2).plusMillis(200);
     }
 
     void start() {
@@ -159,6 +158,7 @@ final class PeerWatch implements AutoCloseable {
     private void stepDownIfStalled(long now) {
         RaftLog raftLog = local.division().getRaftLog();
         long index = raftLog.getLastCommittedIndex();
+        long stallNanos = local.disks().extend(stall, SlowestDisk.REQUEST_SYNCS).toNanos();
         boolean waiting = local.info().isLeader() && raftLog.getNextIndex() - 1 > index && !local.isAlone();
         if (!waiting || index != committed) {
             committed = index;

@@ -20,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.impl.ClientProtoUtils;
@@ -42,12 +44,13 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.ProtoUtils;
 
 /** How Raft's peers call each other: by gRPC. {@link RaftService} answers the calls. */
 final class RaftRpc implements RaftServerRpc {
-    /** An election takes less. */
+    /** An election on fast disks takes less. */
     private static final Duration VOTE = Duration.ofSeconds(3);
 
     /**
@@ -62,6 +65,7 @@ final class RaftRpc implements RaftServerRpc {
     private final PortSecurity security;
     private final SocketSource sockets;
     private final DurableVote ownVote;
+    private final SlowestDisk disks;
     private final RaftService service;
     private final PeerServer server;
     private final HeartbeatPace pace = new HeartbeatPace();
@@ -81,13 +85,18 @@ final class RaftRpc implements RaftServerRpc {
         this.address = config.address().toSocketAddress();
         this.security = config.security();
         this.sockets = config.sockets();
-        this.ownVote = new DurableVote(raft, LocalPeer.groupOf(config));
-        this.service = new RaftService(raft, ownVote, this::ask);
+        this.ownVote = new DurableVote(raft, LocalPeer.groupOf(config), config.disk());
+        this.disks = new SlowestDisk(config.disk(), System::nanoTime);
+        this.service = new RaftService(raft, ownVote, disks, this::ask);
         this.server = new PeerServer(this.address, security, service.answers());
     }
 
     HeartbeatPace pace() {
         return pace;
+    }
+
+    SlowestDisk disks() {
+        return disks;
     }
 
     RaftService service() {
@@ -122,14 +131,17 @@ final class RaftRpc implements RaftServerRpc {
     }
 
     /** @param to has the peer's id */
-    private byte[] call(RaftRpcRequestProto to, PeerMethod method, MessageLite request, Duration limit)
+    private <R extends Message> R call(
+            RaftRpcRequestProto to, PeerMethod method, Message request, Duration limit, Parser<R> replies)
             throws IOException {
         RaftPeerId id = RaftPeerId.valueOf(to.getReplyId());
         Link link = links.get(id);
         if (link == null) {
             throw new IOException("peer " + id + " is not known");
         }
-        return link.client.call(method, request.toByteArray(), limit);
+        byte[] reply =
+                link.client.call(method, disks.withReport(request), disks.extend(limit, SlowestDisk.REQUEST_SYNCS));
+        return disks.heard(to.getReplyId(), replies.parseFrom(reply));
     }
 
     @Override
@@ -137,36 +149,40 @@ final class RaftRpc implements RaftServerRpc {
         RaftRpcRequestProto to = request.getServerRequest();
         DivisionInfo self =
                 raft.getDivision(ProtoUtils.toRaftGroupId(to.getRaftGroupId())).getInfo();
-        byte[] reply = VoteRequest.whileCandidate(self::isCandidate, () -> call(to, REQUEST_VOTE, request, VOTE));
-        // A candidate counts its own vote too. Syncing it first would delay the request, and split more votes.
-        ownVote.sync();
-        return RequestVoteReplyProto.parseFrom(reply);
+        // A candidate counts its own vote too, so it syncs that vote while the other peer writes.
+        Future<?> synced = request.getPreVote() ? CompletableFuture.completedFuture(true) : ownVote.startSync();
+        return VoteRequest.whileCandidate(self::isCandidate, () -> {
+            RequestVoteReplyProto vote = call(to, REQUEST_VOTE, request, VOTE, RequestVoteReplyProto.parser());
+            synced.get();
+            return vote;
+        });
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), START_ELECTION, request, VOTE));
+        return call(request.getServerRequest(), START_ELECTION, request, VOTE, StartLeaderElectionReplyProto.parser());
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        return AppendEntriesReplyProto.parseFrom(call(request.getServerRequest(), APPEND_ENTRIES, request, ANSWER));
+        return call(request.getServerRequest(), APPEND_ENTRIES, request, ANSWER, AppendEntriesReplyProto.parser());
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        return InstallSnapshotReplyProto.parseFrom(call(request.getServerRequest(), INSTALL_SNAPSHOT, request, ANSWER));
+        return call(request.getServerRequest(), INSTALL_SNAPSHOT, request, ANSWER, InstallSnapshotReplyProto.parser());
     }
 
     /** Sends a request for the leader to a peer. */
     RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException {
-        return PeerReplies.read(RaftClientReplyProto.parseFrom(link(peer)
+        byte[] reply = link(peer)
                 .client
                 .call(
                         ASK_LEADER,
                         ClientProtoUtils.toRaftClientRequestProto(request).toByteArray(),
-                        Duration.ofMillis(request.getTimeoutMs()))));
+                        Duration.ofMillis(request.getTimeoutMs()));
+        return PeerReplies.read(disks.heard(peer.getId().toByteString(), RaftClientReplyProto.parseFrom(reply)));
     }
 
     /** Ratis calls it for its own log appender only. */

@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Answers other Raft peers. */
@@ -27,6 +28,7 @@ final class RaftService {
     private final RaftServer raft;
     private final SnapshotReceiver snapshots;
     private final DurableVote ownVote;
+    private final SlowestDisk disks;
     private final Sender others;
     private final OneRequestAtATime turn = new OneRequestAtATime();
     private volatile boolean closing;
@@ -37,7 +39,8 @@ final class RaftService {
         RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException;
     }
 
-    RaftService(RaftServer raft, DurableVote ownVote, Sender others) {
+    RaftService(RaftServer raft, DurableVote ownVote, SlowestDisk disks, Sender others) {
+        this.disks = disks;
         this.others = others;
         this.raft = raft;
         this.ownVote = ownVote;
@@ -46,40 +49,57 @@ final class RaftService {
 
     Map<PeerMethod, Answer> answers() {
         return Map.of(
-                PeerMethod.REQUEST_VOTE, inTurn(this::vote),
+                PeerMethod.REQUEST_VOTE, this::vote,
                 PeerMethod.START_ELECTION, inTurn(this::startElection),
                 PeerMethod.APPEND_ENTRIES, inTurn(this::append),
                 PeerMethod.INSTALL_SNAPSHOT, inTurn(this::install),
                 PeerMethod.ASK_LEADER, this::submit);
     }
 
-    private Answer inTurn(Answer answer) {
+    /** Handles a request that may change the term or the vote. */
+    @FunctionalInterface
+    private interface Handler {
+        Message reply(byte[] request) throws IOException, InterruptedException;
+    }
+
+    private Answer inTurn(Handler handler) {
         return request -> turn.run(() -> {
-            byte[] reply = answer.to(request);
+            Message reply = handler.reply(request);
             ownVote.sync();
-            return reply;
+            return disks.withReport(reply);
         });
     }
 
-    private byte[] vote(byte[] request) throws IOException {
-        return raft.requestVote(RequestVoteRequestProto.parseFrom(request)).toByteArray();
+    private byte[] vote(byte[] request) throws IOException, InterruptedException {
+        RequestVoteRequestProto asked = RequestVoteRequestProto.parseFrom(request);
+        disks.heard(asked.getServerRequest().getRequestorId(), asked);
+        if (!asked.getPreVote()) {
+            return inTurn(any -> raft.requestVote(asked)).to(request);
+        }
+        // A pre-vote promises nothing, and needs no sync.
+        return turn.run(() -> {
+            if (ownVote.isBeingWritten()) {
+                // This peer has won a pre-vote itself. A second candidate would split the vote.
+                throw new IOException("the peer is a candidate, and is still writing its own vote");
+            }
+            return disks.withReport(raft.requestVote(asked));
+        });
     }
 
-    private byte[] startElection(byte[] request) throws IOException {
-        return raft.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(request))
-                .toByteArray();
+    private Message startElection(byte[] request) throws IOException {
+        return raft.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(request));
     }
 
-    private byte[] append(byte[] request) throws IOException, InterruptedException {
-        return get(raft.appendEntriesAsync(AppendEntriesRequestProto.parseFrom(request)))
-                .toByteArray();
+    private Message append(byte[] request) throws IOException, InterruptedException {
+        AppendEntriesRequestProto asked = AppendEntriesRequestProto.parseFrom(request);
+        return get(raft.appendEntriesAsync(disks.heard(asked.getServerRequest().getRequestorId(), asked)));
     }
 
-    private byte[] install(byte[] piece) throws IOException {
+    private Message install(byte[] piece) throws IOException {
         if (closing) {
             throw new IOException("this peer is closing");
         }
-        return snapshots.install(InstallSnapshotRequestProto.parseFrom(piece)).toByteArray();
+        return snapshots.install(InstallSnapshotRequestProto.parseFrom(piece));
     }
 
     /** Takes no turn: it waits for a commit, and Ratis appends a leader's own entries under its lock. */
@@ -87,7 +107,7 @@ final class RaftService {
         RaftClientRequest asked = ClientProtoUtils.toRaftClientRequest(RaftClientRequestProto.parseFrom(request));
         RaftPeer leader = leaderToRelayTo(asked);
         RaftClientReply reply = leader == null ? get(raft.submitClientRequestAsync(asked)) : others.ask(leader, asked);
-        return ClientProtoUtils.toRaftClientReplyProto(reply).toByteArray();
+        return disks.withReport(ClientProtoUtils.toRaftClientReplyProto(reply));
     }
 
     /**

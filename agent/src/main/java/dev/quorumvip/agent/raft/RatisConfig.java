@@ -58,7 +58,7 @@ public record RatisConfig(
     }
 
     /**
-     * How long things may take.
+     * How long things may take with fast disks. {@link SlowestDisk} extends these timeouts.
      *
      * @param electionMin the shortest silence after which a peer asks for votes; heartbeats come twice as often
      * @param electionMax the longest; a wide spread avoids split votes

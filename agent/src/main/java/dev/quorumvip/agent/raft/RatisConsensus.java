@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -92,7 +91,7 @@ public final class RatisConsensus implements Consensus {
         started.timeouts().startElectionIfAlone();
         try {
             if (founding) {
-                machine.firstLeadership().get(FOUNDING.toMillis(), TimeUnit.MILLISECONDS);
+                peer.disks().await(machine.firstLeadership(), FOUNDING, SlowestDisk.REQUEST_SYNCS);
             }
             directory.markStarted();
         } catch (IOException | TimeoutException | ExecutionException e) {
@@ -227,6 +226,11 @@ public final class RatisConsensus implements Consensus {
     @Override
     public Duration paceHeartbeats() {
         return running().peer().rpc().pace().look();
+    }
+
+    @Override
+    public Duration slowestSync() {
+        return Duration.ofMillis(running().peer().disks().syncMillis());
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.apache.ratis.protocol.RaftPeerId;
  * would need that long to recover. A new connection begins with short ones.
  */
 final class SilentPeers {
-    /** How long a peer may be silent. Elections take less, so connections in a healthy group are not replaced. */
+    /** How long a peer with a fast disk may be silent. Elections take less, so connections in a healthy group are not replaced. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     private final LocalPeer local;
@@ -32,7 +32,8 @@ final class SilentPeers {
         sinceNanos.keySet().retainAll(silent);
         for (RaftPeerId peer : silent) {
             long since = sinceNanos.computeIfAbsent(peer, p -> now);
-            if (now - since > SILENCE.toNanos()) {
+            if (now - since
+                    > local.disks().extend(SILENCE, SlowestDisk.REQUEST_SYNCS).toNanos()) {
                 sinceNanos.put(peer, now);
                 local.rpc().reconnect(peer);
             }

@@ -113,6 +113,12 @@ public final class SwitchedConsensus implements Consensus {
     }
 
     @Override
+    public Duration slowestSync() {
+        Consensus consensus = current;
+        return consensus == null ? Duration.ZERO : consensus.slowestSync();
+    }
+
+    @Override
     public void useVoters(SortedMap<NodeId, RaftMember> voters) {
         Consensus consensus = current;
         if (consensus != null) {

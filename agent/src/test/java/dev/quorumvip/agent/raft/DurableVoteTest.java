@@ -73,6 +73,26 @@ class DurableVoteTest {
         assertThat(synced).containsSubsequence(newVote(), current()).containsOnlyOnce(current());
     }
 
+    /** The new leader is not ready until it has applied that entry. */
+    @Test
+    void aNewLeadersRepeatedConfigurationIsNotWritten() throws Exception {
+        try (TestPeer alone = TestPeer.founder(2, directory.resolve("alone"))) {
+            List<Path> synced = Fsyncs.during(directory.resolve("alone"), () -> {
+                alone.consensus.stepDown();
+                TestPeer.eventually("it leads again", () -> {
+                    alone.consensus.succeed(Duration.ZERO);
+                    return alone.leads() && alone.consensus.leadership().term() > 1;
+                });
+                return alone;
+            });
+
+            assertThat(synced)
+                    .extracting(path -> String.valueOf(path.getFileName()))
+                    .contains("raft-meta.tmp")
+                    .doesNotContain("raft-meta.conf.tmp");
+        }
+    }
+
     /** The peer hears nothing more from its leader, and gets that one's vote. */
     @Test
     void aCandidatesOwnVoteIsOnDiskBeforeItLeads() throws Exception {

@@ -12,7 +12,6 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
-import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
@@ -87,6 +86,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
 
     final NodeId id;
     final RaftMember member;
+    final SlowDisk disk;
     final CompletableFuture<ConsensusFailure> failure = new CompletableFuture<>();
     final CompletableFuture<Void> removed = new CompletableFuture<>();
     volatile Leadership told = new Leadership(false, null, 0);
@@ -111,7 +111,9 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             RatisConfig.Start start,
             SortedMap<NodeId, RaftMember> voters,
             RatisConfig.Timing timing,
-            PortSecurity security) {
+            PortSecurity security,
+            Duration sync) {
+        this.disk = new SlowDisk(sync);
         this.id = new NodeId(id);
         this.member = member;
         this.timing = timing;
@@ -126,7 +128,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 timing,
                 security,
                 SocketChannel::open,
-                new DiskLatency(System::nanoTime));
+                disk);
         this.consensus = new RatisConsensus(
                 config,
                 this,
@@ -150,7 +152,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     static TestPeer started(
             long id, Path directory, RaftMember member, RatisConfig.Start start, SortedMap<NodeId, RaftMember> voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member, start, voters, TIMING, PortSecurity.none()));
+        return started(new TestPeer(id, directory, member, start, voters, TIMING, PortSecurity.none(), Duration.ZERO));
     }
 
     private static TestPeer started(TestPeer peer) throws Exception {
@@ -162,7 +164,15 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     static TestPeer timed(
             RatisConfig.Timing timing, long id, Path directory, RatisConfig.Start start, TestPeer... voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, PortSecurity.none()));
+        return started(new TestPeer(
+                id, directory, member(1), start, members(voters), timing, PortSecurity.none(), Duration.ZERO));
+    }
+
+    /** One whose syncs take that long. */
+    static TestPeer slow(RatisConfig.Timing timing, long id, Path directory, RatisConfig.Start start, Duration sync)
+            throws Exception {
+        return started(
+                new TestPeer(id, directory, member(1), start, new TreeMap<>(), timing, PortSecurity.none(), sync));
     }
 
     /** One whose connections are secured. */
@@ -174,7 +184,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             RatisConfig.Start start,
             TestPeer... voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, security));
+        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, security, Duration.ZERO));
     }
 
     /** The same node again, on the same port and directory, as after a restart. */
@@ -190,7 +200,8 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 RatisConfig.Start.JOIN,
                 new TreeMap<>(),
                 timing,
-                PortSecurity.none()));
+                PortSecurity.none(),
+                before.disk.delay()));
     }
 
     static RaftMember member(long incarnation) {

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>On a request of a proposer, it promises or accepts, and answers once that is on disk.
  *   <li>When a majority has accepted, the founder is chosen: it founds the cluster, the others join it, and all tell
  *       those that do not know it yet.
- *   <li>If there is no majority within a second, or a higher ballot, the proposer waits for a random time and tries
- *       again.
+ *   <li>After a higher ballot, or when it is no longer the first of a running majority, the proposer gives up, and waits
+ *       for a random time before it may try again. Otherwise its ballot lasts as long as the disks need.
  * </ul>
  *
  * <p>Two machines never name different founders, even if datagrams are lost, repeated or late and nodes restart, as
@@ -46,8 +46,8 @@ public final class FoundingMachine {
     static final Duration CHOSEN_INTERVAL = Duration.ofMillis(500);
 
     /**
-     * How long a ballot may take. Nodes that have promised something to a proposer wait this long before they propose
-     * themselves.
+     * How long a ballot takes at most with fast disks. Nodes that have promised something to a proposer wait this long
+     * before they propose themselves.
      */
     static final Duration BALLOT_WITHIN = Duration.ofSeconds(1);
 
@@ -55,6 +55,9 @@ public final class FoundingMachine {
 
     /** The range of the random wait after a failed ballot. It is doubled up to four times. */
     static final Duration BACK_OFF = Duration.ofMillis(200);
+
+    /** A longer write was an outage of the disk, and must not prolong the wait after a failed ballot. */
+    private static final Duration LONGEST_WRITE = Duration.ofSeconds(10);
 
     /**
      * The highest valid ballot number. No real founding comes near it, and invalid ones must not use up the numbers.
@@ -77,6 +80,10 @@ public final class FoundingMachine {
     private long nextTalkNanos;
     private long nextAskNanos;
     private long nextBallotNanos;
+    private long proposedAtNanos;
+
+    /** How long this node took to write its last promise to itself. A ballot is three such writes in a row. */
+    private long writeNanos;
 
     private final DurableReplies replies = new DurableReplies();
     private final Queue<Founding> toSelf = new ArrayDeque<>();
@@ -128,6 +135,11 @@ public final class FoundingMachine {
         return done;
     }
 
+    /** Whether a founder is chosen, or enough peers are running to choose one. */
+    public boolean hasMajority(long nowNanos) {
+        return chosen != null || peers.majorityRuns(nowNanos);
+    }
+
     private void tick(long now) {
         if (now - nextTalkNanos >= 0) {
             nextTalkNanos = now + (chosen == null ? HELLO_INTERVAL : CHOSEN_INTERVAL).toNanos();
@@ -136,7 +148,7 @@ public final class FoundingMachine {
         if (chosen != null) {
             return;
         }
-        if (proposal != null && proposal.isLate(now)) {
+        if (proposal != null && proposal.isLate(now) && !peers.mayPropose(now)) {
             giveUp(now);
         }
         if (proposal == null && now - nextBallotNanos >= 0 && peers.mayPropose(now)) {
@@ -232,6 +244,7 @@ public final class FoundingMachine {
         FoundingProposal next = new FoundingProposal(
                 new Ballot(highestNumber, self), candidate, peers.majority(), now + BALLOT_WITHIN.toNanos());
         proposal = next;
+        proposedAtNanos = now;
         nextAskNanos = now + ASK_AGAIN_INTERVAL.toNanos();
         // Asks only itself at first. Once its own promise is on disk, it cannot use this ballot again after a restart.
         send(selfAddress, new Founding.Prepare(next.ballot()));
@@ -248,6 +261,9 @@ public final class FoundingMachine {
         FoundingProposal running = proposal;
         if (running == null || !running.ballot().equals(promise.ballot())) {
             return;
+        }
+        if (from.equals(selfAddress)) {
+            writeNanos = Math.min(now - proposedAtNanos, LONGEST_WRITE.toNanos());
         }
         boolean majority = running.promised(from, promise.accepted());
         if (majority || from.equals(selfAddress)) {
@@ -273,7 +289,7 @@ public final class FoundingMachine {
 
     private void giveUp(long now) {
         proposal = null;
-        long range = BACK_OFF.toNanos() << Math.min(failedBallots++, 4);
+        long range = Math.max(BACK_OFF.toNanos() << Math.min(failedBallots++, 4), 6 * writeNanos);
         postponeBallot(now + random.nextLong(range));
     }
 

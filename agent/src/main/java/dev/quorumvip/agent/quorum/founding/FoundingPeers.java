@@ -103,9 +103,16 @@ final class FoundingPeers {
 
     /** Whether a majority is running, and this node is the first of them in the list. */
     boolean mayPropose(long nowNanos) {
-        List<ClusterAddress> seen =
-                listed.stream().filter(peer -> isSeen(peer, nowNanos)).toList();
-        return seen.size() >= majority() && seen.getFirst().equals(selfAddress) && !disputed(nowNanos);
+        return majorityRuns(nowNanos) && seen(nowNanos).getFirst().equals(selfAddress);
+    }
+
+    /** Whether a majority is running with the same list. */
+    boolean majorityRuns(long nowNanos) {
+        return seen(nowNanos).size() >= majority() && !disputed(nowNanos);
+    }
+
+    private List<ClusterAddress> seen(long nowNanos) {
+        return listed.stream().filter(peer -> isSeen(peer, nowNanos)).toList();
     }
 
     private boolean isSeen(ClusterAddress peer, long nowNanos) {

@@ -5,8 +5,10 @@ import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.lang.reflect.Field;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.storage.WholeFileStorage;
@@ -66,6 +68,13 @@ public final class RatisPatches {
         AwaitForSignal former = (AwaitForSignal) get(updater, "awaitForSignal");
         set(updater, "awaitForSignal", new KeptSignal());
         former.signal();
+    }
+
+    /** Replaces the timeouts, which Ratis otherwise reads once. Call it before the server starts. */
+    public static void useTimeouts(RaftServer.Division peer, DivisionProperties timeouts) throws ConsensusFailure {
+        set(peer, "divisionProperties", timeouts);
+        // Until it has seen a leader, Ratis would take the timeouts from its settings.
+        ((AtomicBoolean) get(peer, "firstElectionSinceStartup")).set(false);
     }
 
     private static Object get(Object owner, String name) throws ConsensusFailure {

@@ -82,6 +82,14 @@ public interface Consensus extends AutoCloseable {
         return Duration.ofSeconds(1);
     }
 
+    /**
+     * How long a sync takes on the slowest disk of this node and of the peers that it has recently heard; zero if all are fast.
+     * A timeout that covers a commit or an election must grow with it.
+     */
+    default Duration slowestSync() {
+        return Duration.ZERO;
+    }
+
     /** Sets the voters' current addresses, for proposals from a node whose peer is missing or outdated. */
     void useVoters(SortedMap<NodeId, RaftMember> voters);
 

@@ -9,8 +9,7 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the agents' renewals and leases have to do with Raft's time-outs. Ratis has no interface for it, and all of this can
- * only be reached from its own package.
+ * Lets lease renewals reset Raft's timeouts. Ratis has no interface for this, so the class is in Ratis' package.
  *
  * <p>Renewals count as heartbeats. They prove as often that leader and followers reach each other, and cost a tenth.
  *
@@ -25,6 +24,12 @@ public final class RaftTimeouts {
 
     /** The leader's heartbeat may be a second late. */
     private static final long HEARTBEATS_MISSING_MILLIS = HEARTBEAT_EACH_MILLIS + 1_000;
+
+    /** The leader's sender for one follower. */
+    public interface Sender {
+        /** Whether entries are unanswered. No heartbeat is sent meanwhile, however slowly the follower writes them. */
+        boolean awaitsWrite();
+    }
 
     private final RaftServerImpl peer;
     private Timestamp heartbeat = Timestamp.currentTime();
@@ -64,7 +69,8 @@ public final class RaftTimeouts {
         FollowerInfo follower = appender.getFollower();
         if (follower.getCommitIndex() < peer.getRaftLog().getLastCommittedIndex()) {
             appender.triggerHeartbeat();
-        } else if (follower.getLastRespondedAppendEntriesSendTime().elapsedTimeMs() < HEARTBEAT_EACH_MILLIS) {
+        } else if (follower.getLastRespondedAppendEntriesSendTime().elapsedTimeMs() < HEARTBEAT_EACH_MILLIS
+                || (appender instanceof Sender sender && sender.awaitsWrite())) {
             follower.updateLastRpcResponseTime();
         }
     }

@@ -4,11 +4,14 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis' storage, but the agent writes the files of the vote and the configuration. Ratis 3.3.0 renames its temporary file
@@ -23,6 +26,9 @@ public final class WholeFileStorage extends RaftStorageImpl {
 
     private final Writer writer;
     private final Vote vote = new Vote();
+
+    /** What this process last wrote to the configuration file, or found there. */
+    private @Nullable RaftConfigurationProto storedPeers;
 
     private WholeFileStorage(RaftProperties settings, RaftGroupId group, Writer writer) {
         super(
@@ -46,6 +52,17 @@ public final class WholeFileStorage extends RaftStorageImpl {
     public void initialize() throws IOException {
         super.initialize();
         vote.written = super.getMetadataFile().getMetadata();
+        Path file = getStorageDir().getMetaConfFile().toPath();
+        if (Files.exists(file)) {
+            synchronized (this) {
+                storedPeers = LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
+            }
+        }
+    }
+
+    /** Whether a new term or vote is on its way to the disk. */
+    public boolean isWritingVote() {
+        return vote.writing;
     }
 
     @Override
@@ -53,30 +70,45 @@ public final class WholeFileStorage extends RaftStorageImpl {
         return vote;
     }
 
-    /** Ratis calls it on two threads, for an entry and for a leader's snapshot. They must not share the temporary file. */
+    /**
+     * Skips a configuration with the same peers. Each new leader repeats the configuration, and would wait for that write.
+     *
+     * <p>Ratis calls this on two threads, for an entry and for a leader's snapshot. They must not share the temporary file.
+     */
     @Override
     public synchronized void writeRaftConfiguration(LogEntryProto configuration) {
+        if (configuration.getConfigurationEntry().equals(storedPeers)) {
+            return;
+        }
         try {
             writer.replace(getStorageDir().getMetaConfFile().toPath(), configuration.toByteArray());
+            storedPeers = configuration.getConfigurationEntry();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Ratis changes it only under its own lock. */
+    /** A candidate writes its own vote without Ratis' lock, while another candidate's request may already raise the term. */
     private final class Vote implements RaftStorageMetadataFile {
         private volatile RaftStorageMetadata written = RaftStorageMetadata.getDefault();
+        private volatile boolean writing;
 
+        /** Waits for a write in progress. */
         @Override
-        public RaftStorageMetadata getMetadata() {
+        public synchronized RaftStorageMetadata getMetadata() {
             return written;
         }
 
         @Override
-        public void persist(RaftStorageMetadata next) throws IOException {
-            if (!next.equals(written)) {
+        public synchronized void persist(RaftStorageMetadata next) throws IOException {
+            if (!next.equals(written) && next.getTerm() >= written.getTerm()) {
                 String properties = "term=" + next.getTerm() + "\nvotedFor=" + next.getVotedFor() + "\n";
-                writer.replace(getStorageDir().getMetaFile().toPath(), properties.getBytes(StandardCharsets.UTF_8));
+                writing = true;
+                try {
+                    writer.replace(getStorageDir().getMetaFile().toPath(), properties.getBytes(StandardCharsets.UTF_8));
+                } finally {
+                    writing = false;
+                }
                 written = next;
             }
         }

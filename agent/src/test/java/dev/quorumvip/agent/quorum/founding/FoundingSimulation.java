@@ -84,6 +84,10 @@ final class FoundingSimulation {
         private int life;
         private FoundingMachine machine;
         private boolean up;
+
+        /** Added to each write. */
+        Duration slowness = Duration.ZERO;
+
         Optional<Founder> decision = Optional.empty();
 
         Peer(int index, NodeId node, List<ClusterAddress> list) {
@@ -146,7 +150,11 @@ final class FoundingSimulation {
          * Writes take some time and keep their order. In a storm, a crash may come before they end, and they are lost.
          */
         private void persist(long token, FoundingRecord record, int inLife) {
-            diskFreeNanos = Math.max(0, diskFreeNanos - nowNanos) + nowNanos + 1 + random.nextLong(writeNanos);
+            diskFreeNanos = Math.max(0, diskFreeNanos - nowNanos)
+                    + nowNanos
+                    + 1
+                    + random.nextLong(writeNanos)
+                    + slowness.toNanos();
             after(diskFreeNanos - nowNanos, () -> {
                 if (life == inLife) {
                     disk = record.toText();

@@ -61,7 +61,27 @@ class FoundingSimulationTest {
                 .isLessThan(SEEDS);
     }
 
-    /** Shows that the test above can fail: without the disk, the same storms name two founders. */
+    /** A write is two syncs of a second. The peers start up to four seconds apart, so several may propose. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5})
+    void choosesAFounderOnSlowDisks(int size) {
+        for (long seed = 1; seed <= 50; seed++) {
+            Random random = new Random(seed);
+            FoundingSimulation simulation = new FoundingSimulation(seed, size, true);
+            for (Peer peer : simulation.peers().reversed()) {
+                peer.slowness = Duration.ofSeconds(seed % 2 == 0 || random.nextBoolean() ? 2 : 0);
+                peer.start();
+                simulation.run(Duration.ofMillis(random.nextInt(4_000 / (size - 1))));
+            }
+
+            simulation.run(Duration.ofSeconds(30));
+
+            assertThat(simulation.founded).as("seed %d", seed).hasSize(1);
+            assertThat(simulation.named).as("seed %d", seed).isEqualTo(simulation.founded);
+        }
+    }
+
+    /** Shows that the first test can fail: without the disk, the same storms name two founders. */
     @Test
     void wouldChooseTwoFoundersWithoutDurableRecords() {
         long seedsWithTwo = IntStream.rangeClosed(1, SEEDS)

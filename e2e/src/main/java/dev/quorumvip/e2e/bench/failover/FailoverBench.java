@@ -5,6 +5,7 @@ import dev.quorumvip.e2e.bench.BenchProgram;
 import dev.quorumvip.e2e.bench.BusyLoops;
 import dev.quorumvip.e2e.bench.connections.ConnectionBench;
 import dev.quorumvip.e2e.bench.contender.Contender;
+import dev.quorumvip.e2e.bench.contender.OnSlowDisks;
 import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.bench.report.MarkdownReport;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -42,6 +44,9 @@ import picocli.CommandLine.Option;
         description = "Outages and double answers under faults, from outside.",
         mixinStandardHelpOptions = true)
 public final class FailoverBench extends BenchProgram {
+    /** With slower disks, a restarted agent is not ready before the benchmark gives up. */
+    private static final int SLOWEST_SYNC_MILLIS = 1_000;
+
     @Mixin
     private AgainstOptions against = new AgainstOptions();
 
@@ -76,6 +81,13 @@ public final class FailoverBench extends BenchProgram {
     @Option(names = "--busy", description = "with as many busy loops as there are cores")
     private boolean busy;
 
+    @Option(
+            names = "--slow-disk",
+            split = ",",
+            paramLabel = "MS",
+            description = "also measure the agents with so many milliseconds added to each fsync")
+    private List<Integer> syncMillis = List.of();
+
     @Option(names = "--seed", paramLabel = "N", description = "repeats the order and the phases of that run")
     private @Nullable Long seed;
 
@@ -102,6 +114,7 @@ public final class FailoverBench extends BenchProgram {
         Opponents opponents = opponents();
         List<Contender> contenders = new ArrayList<>(timings());
         contenders.addAll(opponents.contenders());
+        contenders.addAll(onSlowDisks(contenders));
         if (trials < 1) {
             throw wrong("--trials: at least 1, not " + trials);
         }
@@ -138,6 +151,18 @@ public final class FailoverBench extends BenchProgram {
                 .map(key -> chosen("--profiles", key, QuorumVipContender.values(), QuorumVipContender::profile))
                 .distinct()
                 .toList();
+    }
+
+    private List<Contender> onSlowDisks(List<Contender> contenders) {
+        List<Contender> slow = new ArrayList<>();
+        for (int millis : syncMillis.stream().distinct().toList()) {
+            if (millis < 1 || millis > SLOWEST_SYNC_MILLIS) {
+                throw wrong("--slow-disk: from 1 to " + SLOWEST_SYNC_MILLIS + " ms, not " + millis);
+            }
+            contenders.forEach(
+                    each -> OnSlowDisks.of(each, Duration.ofMillis(millis)).ifPresent(slow::add));
+        }
+        return slow;
     }
 
     private Opponents opponents() {
@@ -205,10 +230,15 @@ public final class FailoverBench extends BenchProgram {
     }
 
     private String command(long chosen) {
-        return "bin/bench failover%s%s --trials %d%s --profiles %s --faults %s --seed %d"
+        return "bin/bench failover%s%s%s --trials %d%s --profiles %s --faults %s --seed %d"
                 .formatted(
                         against.words(),
                         busy ? " --busy" : "",
+                        syncMillis.isEmpty()
+                                ? ""
+                                : syncMillis.stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(",", " --slow-disk ", "")),
                         trials,
                         inARow == 1 ? "" : " --in-a-row " + inARow,
                         String.join(",", profiles),

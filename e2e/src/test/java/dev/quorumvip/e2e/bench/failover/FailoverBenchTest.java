@@ -25,6 +25,7 @@ class FailoverBenchTest {
                 "--against metallb --metallb-speaker src | --metallb-speaker: src is not a program",
                 "--against metallb --metallb-speaker /bin/true | --metallb-crds: is missing",
                 "--trials 0 | --trials: at least 1, not 0",
+                "--slow-disk 0 | --slow-disk: from 1 to 1000 ms, not 0",
                 "--trials many | --trials",
                 "--in-a-row 0 | --in-a-row: at least 1, not 0",
                 "--seed x | --seed"
