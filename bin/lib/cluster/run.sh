@@ -5,7 +5,7 @@
 VIP=$SUBNET.5
 
 # The parts, in order.
-PARTS=(migration faults upgrades traffic routed manifest release control-plane)
+PARTS=(migration faults upgrades traffic routed drain manifest release control-plane)
 
 # The targets, in milliseconds. A run fails only above LONGEST_OUTAGE, because the nodes, the client and the control plane share one
 # host, which may pause. The summary shows which targets were met.
@@ -89,6 +89,10 @@ run_parts() {
         if is_wanted routed; then
             show_routed_service
         fi
+        cluster_down
+    fi
+    if is_wanted drain; then
+        drain_and_power_off "$image"
         cluster_down
     fi
     if is_wanted manifest; then

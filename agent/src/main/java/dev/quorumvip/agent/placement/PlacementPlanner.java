@@ -12,8 +12,6 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.api.ControlPlaneVip;
-import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -452,11 +450,9 @@ public final class PlacementPlanner {
     /** Without a candidate, a control plane's VIP goes to a drained member. The operator needs that VIP to end a drain. */
     private SortedSet<NodeId> candidatesOrDrained(Vip vip) {
         SortedSet<NodeId> candidates = candidates(vip);
-        boolean ofControlPlane = vip.name().equals(ControlPlaneVip.NAME)
-                || vip.definition().nodeSelector().containsKey(MemberLabels.CONTROL_PLANE);
-        if (candidates.isEmpty() && ofControlPlane) {
+        if (candidates.isEmpty() && vip.ofControlPlane()) {
             state.members().values().stream()
-                    .filter(member -> member.labels().containsKey(MemberLabels.CONTROL_PLANE))
+                    .filter(Member::ofControlPlane)
                     .filter(member -> eligibility.obstacles(member, vip).stream()
                             .filter(Obstacle::excludes)
                             .allMatch(Obstacle.DRAINED::equals))

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A simulated cluster with one VIP, to which only that happens which a test asks for. Machines are numbered from 0, the founder. */
@@ -140,6 +141,21 @@ final class CalmCluster {
 
     void drain(int number) {
         world.raft.append(List.of(new Command.DrainMember(machine(number).node, true)));
+    }
+
+    /** Replaces the labels of these machines with one label. */
+    void label(String name, String value, int... numbers) {
+        for (int number : numbers) {
+            world.raft.append(
+                    List.of(new Command.LabelMember(machine(number).node, new TreeMap<>(Map.of(name, value)))));
+        }
+    }
+
+    /** The numbers of the machines that vote. */
+    Set<Integer> voters() {
+        return state().voters().orElseThrow().members().keySet().stream()
+                .map(node -> machineOf(node).number)
+                .collect(Collectors.toSet());
     }
 
     /** Stops the agent, and waits until it has ended. */

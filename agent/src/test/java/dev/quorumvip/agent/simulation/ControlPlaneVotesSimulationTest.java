@@ -123,6 +123,56 @@ class ControlPlaneVotesSimulationTest {
         assertThat(cluster.servesWithout()).as("another VIP").isFalse();
     }
 
+    @ParameterizedTest(name = "the value becomes ''{0}''")
+    @ValueSource(strings = {"false", ""})
+    void votesLeaveWorkersWhoseLabelIsCorrected(String value) {
+        CalmCluster cluster = withWorkers(true);
+        label(cluster, 3, 4);
+        cluster.awaitRest();
+        assertThat(cluster.voters()).hasSize(5);
+
+        cluster.label(MemberLabels.CONTROL_PLANE, value, 3, 4);
+        cluster.awaitRest();
+
+        assertThat(cluster.voters()).containsExactlyInAnyOrder(0, 1, 2);
+        assertThat(servesAfterRebootAndPowerCut(cluster, 0)).isTrue();
+    }
+
+    @ParameterizedTest(name = "machine {0} fails")
+    @ValueSource(ints = {0, 1, 2})
+    void twoMachinesAndAWitnessSurviveAFailure(int lost) {
+        CalmCluster cluster = twoMachinesAndTwoWorkers();
+
+        cluster.label(MemberLabels.WITNESS, "true", 2);
+        cluster.awaitRest();
+
+        assertThat(cluster.voters()).containsExactlyInAnyOrder(0, 1, 2);
+        cluster.machine(lost).kill();
+        assertThat(cluster.comesToServeWithout(lost)).isTrue();
+    }
+
+    /** Operators before 0.5.0 copy every label of a Node to its member. */
+    @Test
+    void aWorkerThatCallsItselfAWitnessGetsNoVote() {
+        CalmCluster cluster = twoMachinesAndTwoWorkers();
+
+        cluster.world.raft.append(List.of(new Command.LabelMember(
+                cluster.machine(2).node,
+                new TreeMap<>(Map.of(MemberLabels.WITNESS, "true", MemberLabels.NODE, "true")))));
+        cluster.world.time.pass(LONG_REBOOT);
+
+        assertThat(cluster.voters()).containsExactly(0);
+    }
+
+    private static CalmCluster twoMachinesAndTwoWorkers() {
+        CalmCluster cluster = new CalmCluster(4, FailoverProfile.BALANCED, Optional::of);
+        cluster.form(2);
+        label(cluster, 0, 1);
+        cluster.join(2, 3);
+        cluster.awaitRest();
+        return cluster;
+    }
+
     private static CalmCluster withApiServerVip() {
         CalmCluster cluster = controlPlane(3);
         cluster.world.raft.append(List.of(new Command.SetVip(ControlPlaneVip.NAME, VipDefinition.of(API_SERVER))));
@@ -160,10 +210,7 @@ class ControlPlaneVotesSimulationTest {
     }
 
     private static void label(CalmCluster cluster, int... machines) {
-        for (NodeId node : nodes(cluster, machines)) {
-            cluster.world.raft.append(
-                    List.of(new Command.LabelMember(node, new TreeMap<>(Map.of(MemberLabels.CONTROL_PLANE, "true")))));
-        }
+        cluster.label(MemberLabels.CONTROL_PLANE, "true", machines);
     }
 
     private static Set<NodeId> voters(CalmCluster cluster) {

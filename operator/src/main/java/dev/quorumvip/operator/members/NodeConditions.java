@@ -48,7 +48,7 @@ public final class NodeConditions {
                             String.valueOf(list.stream()
                                     .filter(condition -> others || !condition.equals(NodeExpression.NOT_EXCLUDED))
                                     .allMatch(condition -> condition.isMetBy(node.labels())))));
-                    return new NodeFacts(node.name(), labels, node.leaving(), node.shutsDown());
+                    return new NodeFacts(node.name(), labels, node.leaving(), node.shutsDown(), node.cordoned());
                 })
                 .toList();
     }

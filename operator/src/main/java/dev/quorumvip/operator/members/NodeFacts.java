@@ -12,14 +12,16 @@ import java.util.TreeMap;
  * @param labels its labels
  * @param leaving why it should hold no VIPs; empty if it may
  * @param shutsDown whether the only reason is that the machine shuts down
+ * @param cordoned whether it is unschedulable
  */
-public record NodeFacts(String name, Map<String, String> labels, Optional<String> leaving, boolean shutsDown) {
+public record NodeFacts(
+        String name, Map<String, String> labels, Optional<String> leaving, boolean shutsDown, boolean cordoned) {
     public NodeFacts {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     }
 
-    /** A node that is not shutting down. */
+    /** A node that is neither shutting down nor cordoned. */
     public NodeFacts(String name, Map<String, String> labels, Optional<String> leaving) {
-        this(name, labels, leaving, false);
+        this(name, labels, leaving, false, false);
     }
 }

@@ -87,7 +87,12 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
                 node.getMetadata().getName(),
                 node.getMetadata().getLabels(),
                 leaving.or(() -> shutdown),
-                shutdown.isPresent());
+                shutdown.isPresent(),
+                isCordoned(node));
+    }
+
+    private static boolean isCordoned(Node node) {
+        return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
     }
 
     private static Optional<String> leaving(Node node) {
@@ -97,8 +102,7 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
         if ("always".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
             return Optional.of("the node has the annotation " + DRAIN_ANNOTATION + "=always");
         }
-        if (node.getSpec() != null
-                && Boolean.TRUE.equals(node.getSpec().getUnschedulable())
+        if (isCordoned(node)
                 && "true".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
             return Optional.of("the node is cordoned and has the annotation " + DRAIN_ANNOTATION);
         }

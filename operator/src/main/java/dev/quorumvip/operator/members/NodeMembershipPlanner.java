@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * most one member at a time.
  *
  * <ul>
- *   <li>A node's member gets the node's labels and {@link #NODE_LABEL}.
+ *   <li>A node's member gets the node's labels and {@link #NODE_LABEL}. {@link #RESERVED} labels are never copied.
+ *   <li>If a node is cordoned, its member is labelled so, and the agents move its vote to a spare.
  *   <li>If a node is leaving (cordoned with a drain annotation, being deleted or shutting down), its member is drained.
  *       Afterwards the member is undrained, unless a user had drained it.
  *   <li>If the node of a live member is deleted, the member is drained immediately. It hands over its VIPs, and gives
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
  */
 public final class NodeMembershipPlanner {
     /** Marks a member that has had a Kubernetes node. */
-    public static final String NODE_LABEL = "quorumvip.io/node";
+    public static final String NODE_LABEL = MemberLabels.NODE;
 
     /** Marks a member that was drained because its node was leaving, and not by a user. */
     public static final String DRAIN_LABEL = MemberLabels.DRAINED_WITH_NODE;
@@ -47,6 +48,15 @@ public final class NodeMembershipPlanner {
 
     /** Agents accept 128 labels, of which the operator uses two. */
     static final int LABELS_MAX = 126;
+
+    /** The labels that decide who votes. A kubelet may set them on its own Node, so they are derived instead. */
+    private static final Set<String> RESERVED = Set.of(
+            NODE_LABEL,
+            DRAIN_LABEL,
+            MemberLabels.CORDONED,
+            MemberLabels.CONTROL_PLANE,
+            MemberLabels.WITNESS,
+            ControlPlaneMembers.STATIC_POD);
 
     private final Map<String, Long> withoutNode = new HashMap<>();
     private final Map<String, Long> withoutAgent = new HashMap<>();
@@ -68,18 +78,12 @@ public final class NodeMembershipPlanner {
             long now) {
         Map<String, NodeFacts> byName = nodes.stream().collect(Collectors.toMap(NodeFacts::name, n -> n));
         Set<String> withPod = agents.stream().map(AgentPod::node).collect(Collectors.toSet());
-        Set<String> withStaticPod =
-                agents.stream().filter(AgentPod::staticPod).map(AgentPod::node).collect(Collectors.toSet());
+        ControlPlaneMembers controlPlane = new ControlPlaneMembers(members, agents);
         List<MemberStep> steps = new ArrayList<>();
         for (MemberStatus member : members) {
             Optional.ofNullable(byName.get(member.name()))
-                    .filter(node -> withPod.contains(member.name()) || marked(member))
-                    .ifPresent(node -> inStep(
-                            member,
-                            node,
-                            asked,
-                            lasting(member, withStaticPod.contains(member.name()), node, asked),
-                            steps));
+                    .filter(node -> marked(member) || (withPod.contains(member.name()) && controlPlane.knows(member)))
+                    .ifPresent(node -> inStep(member, node, asked, derived(member, controlPlane, node, asked), steps));
         }
         // If no member has a node, they have probably not registered yet, and there is nobody to hand over to.
         if (members.stream().anyMatch(member -> isLive(member) && byName.containsKey(member.name()))) {
@@ -101,20 +105,21 @@ public final class NodeMembershipPlanner {
     }
 
     /**
-     * The labels that a member has even if its node does not. Without them, a control plane's VIP could lose its holder while
-     * Kubernetes lacks an object: a static Pod's mirror, or the VirtualIP with the conditions.
+     * The labels that a member has even if its node does not. It keeps those of conditions, or a control plane's VIP could lose its
+     * holder while Kubernetes lacks the VirtualIP with the conditions.
      */
-    private static Map<String, String> lasting(
-            MemberStatus member, boolean staticPod, NodeFacts node, Set<String> asked) {
-        Map<String, String> lasting = new TreeMap<>(member.labels());
-        lasting.keySet()
+    private static Map<String, String> derived(
+            MemberStatus member, ControlPlaneMembers controlPlane, NodeFacts node, Set<String> asked) {
+        Map<String, String> derived = new TreeMap<>(member.labels());
+        derived.keySet()
                 .removeIf(name -> !NodeConditions.isLabel(name)
                         || !asked.contains(name)
                         || node.labels().containsKey(name));
-        if (staticPod || isControlPlane(member)) {
-            lasting.put(MemberLabels.CONTROL_PLANE, "true");
+        derived.putAll(controlPlane.labels(member, node));
+        if (node.cordoned()) {
+            derived.put(MemberLabels.CORDONED, "true");
         }
-        return lasting;
+        return derived;
     }
 
     /** Whether a static Pod removes the member once its Node is deleted. A worker's agent must have stopped. */
@@ -124,24 +129,25 @@ public final class NodeMembershipPlanner {
 
     /** Whether the member belongs to a control plane. */
     public static boolean isControlPlane(MemberStatus member) {
-        return member.labels().containsKey(MemberLabels.CONTROL_PLANE);
+        return MemberLabels.isSet(member.labels(), MemberLabels.CONTROL_PLANE);
     }
 
     private static void inStep(
             MemberStatus member,
             NodeFacts node,
             Set<String> asked,
-            Map<String, String> lasting,
+            Map<String, String> derived,
             List<MemberStep> steps) {
         boolean ours = member.labels().containsKey(DRAIN_LABEL);
         boolean drain = node.leaving().isPresent();
         List<String> names = node.labels().keySet().stream()
+                .filter(name -> !RESERVED.contains(name))
                 .sorted(Comparator.comparing((String name) -> !asked.contains(name))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
-        int kept = Math.min(names.size(), LABELS_MAX - lasting.size());
+        int kept = Math.min(names.size(), LABELS_MAX - derived.size());
         Map<String, String> wanted = wanted(node, names.subList(0, kept), drain && (ours || !member.drained()));
-        wanted.putAll(lasting);
+        wanted.putAll(derived);
         if (!wanted.equals(member.labels())) {
             steps.add(new MemberStep.Label(member.name(), wanted, names.subList(kept, names.size())));
         }

@@ -28,7 +28,7 @@ public final class StaticPodLabeller extends Loop {
 
     /** The chart's DaemonSet avoids nodes with the first. Operators of earlier releases copy the second to the member. */
     private static final Map<String, String> LABELS =
-            Map.of("quorumvip.io/static-pod", "true", MemberLabels.CONTROL_PLANE, "true");
+            Map.of(ControlPlaneMembers.STATIC_POD, "true", MemberLabels.CONTROL_PLANE, "true");
 
     private final KubernetesClient client;
     private final AgentPods pods;

@@ -31,7 +31,7 @@ public final class ControlPlaneVips {
         VipSpec spec = vip.spec();
         return spec.owner() == null
                 && spec.nodeSelector() != null
-                && spec.nodeSelector().containsKey(MemberLabels.CONTROL_PLANE);
+                && MemberLabels.isSet(spec.nodeSelector(), MemberLabels.CONTROL_PLANE);
     }
 
     /** Whether the resource is for {@link VirtualIPMirror} to write, and not for the reconciler. */

@@ -17,11 +17,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeMembershipPlannerTest {
     private static final Map<String, String> MARKED = Map.of("zone", "a", NodeMembershipPlanner.NODE_LABEL, "true");
     private static final Map<String, String> DRAINED_BY_US =
             Map.of("zone", "a", NodeMembershipPlanner.NODE_LABEL, "true", NodeMembershipPlanner.DRAIN_LABEL, "true");
+    private static final Map<String, String> CONTROL_PLANE = with(MARKED, MemberLabels.CONTROL_PLANE, "true");
     private static final List<AgentPod> BOTH = List.of(agent(1), agent(2));
 
     private final NodeMembershipPlanner planner = new NodeMembershipPlanner();
@@ -52,6 +56,7 @@ class NodeMembershipPlannerTest {
     void aStaticPodsMemberBelongsToTheControlPlaneEvenWhileItHasNoPod() {
         Map<String, String> labels = new HashMap<>(MARKED);
         labels.put(MemberLabels.CONTROL_PLANE, "true");
+        labels.put(ControlPlaneMembers.STATIC_POD, "true");
         List<AgentPod> staticPod = List.of(new AgentPod("n1", "10.0.0.1", 9900, true, true));
         List<MemberStatus> off = List.of(member(1, labels, false, false));
 
@@ -60,6 +65,86 @@ class NodeMembershipPlannerTest {
         assertThat(next(off, List.of(node(1)), List.of(), 0)).isEmpty();
         assertThat(next(off, List.of(node(1)), List.of(), at(Duration.ofDays(1))))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "quorumvip.io/control-plane, true",
+        "quorumvip.io/control-plane, false",
+        "quorumvip.io/static-pod, true",
+        "quorumvip.io/witness, true",
+        "quorumvip.io/cordoned, true",
+        "quorumvip.io/drained-with-node, true"
+    })
+    void besideStaticPodsNoLabelOfAWorkersNodeDecidesAboutVotes(String name, String value) {
+        MemberStatus staticPod = member(1, with(CONTROL_PLANE, ControlPlaneMembers.STATIC_POD, "true"), false, true);
+        List<NodeFacts> nodes = List.of(node(1), labelled(2, name, value));
+        List<AgentPod> mirror = List.of(new AgentPod("n1", "10.0.0.1", 9900, true, true), agent(2));
+
+        for (List<AgentPod> pods : List.of(mirror, List.of(agent(2)))) {
+            assertThat(next(List.of(staticPod, member(2, MARKED, false, true)), nodes, pods, 0))
+                    .isEmpty();
+            assertThat(next(List.of(staticPod, member(2, CONTROL_PLANE, false, true)), nodes, pods, 0))
+                    .as("0.4.0 has labelled the worker")
+                    .containsExactly(new MemberStep.Label("n2", MARKED, List.of()));
+        }
+    }
+
+    @Test
+    void withoutStaticPodsTheValueAndTheRemovalOfTheNodesLabelCount() {
+        List<MemberStatus> server = List.of(member(1, CONTROL_PLANE, false, true));
+
+        assertThat(next(
+                        List.of(member(1, MARKED, false, true)),
+                        List.of(labelled(1, MemberLabels.CONTROL_PLANE, "true")),
+                        BOTH,
+                        0))
+                .containsExactly(new MemberStep.Label("n1", CONTROL_PLANE, List.of()));
+        for (NodeFacts worker : List.of(node(1), labelled(1, MemberLabels.CONTROL_PLANE, "false"))) {
+            assertThat(next(server, List.of(worker), BOTH, 0))
+                    .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MemberLabels.CONTROL_PLANE, MemberLabels.WITNESS})
+    void aDaemonSetPodThatCannotRunDoesNotChangeTheAgentThatHasItsPorts(String label) {
+        List<MemberStatus> members = List.of(member(1, Map.of(label, "true"), false, true));
+        List<AgentPod> pending = List.of(new AgentPod("n1", "10.0.0.1", 9900, false));
+
+        assertThat(next(members, List.of(node(1)), pending, 0)).isEmpty();
+    }
+
+    @Test
+    void neverRemovesAWitness() {
+        MemberStatus witness = member(9, Map.of(MemberLabels.WITNESS, "true"), false, false);
+        List<MemberStatus> members = List.of(member(1, MARKED, false, true), witness);
+
+        assertThat(next(members, List.of(node(1)), BOTH, 0)).isEmpty();
+        assertThat(next(members, List.of(node(1)), BOTH, at(Duration.ofDays(1))))
+                .isEmpty();
+        assertThat(NodeMembershipPlanner.goesWithItsNode(witness)).isFalse();
+    }
+
+    @Test
+    void labelsAMemberWhileItsNodeIsCordonedAndDoesNotDrainIt() {
+        NodeFacts cordoned = new NodeFacts("n1", Map.of("zone", "a"), Optional.empty(), false, true);
+        Map<String, String> labels = with(MARKED, MemberLabels.CORDONED, "true");
+
+        assertThat(next(List.of(member(1, MARKED, false, true)), List.of(cordoned), BOTH, 0))
+                .containsExactly(new MemberStep.Label("n1", labels, List.of()));
+        assertThat(next(List.of(member(1, labels, false, true)), List.of(node(1)), BOTH, 0))
+                .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
+    }
+
+    private static NodeFacts labelled(int number, String name, String value) {
+        return new NodeFacts("n" + number, Map.of("zone", "a", name, value), Optional.empty());
+    }
+
+    private static Map<String, String> with(Map<String, String> labels, String name, String value) {
+        Map<String, String> more = new HashMap<>(labels);
+        more.put(name, value);
+        return more;
     }
 
     @Test
@@ -103,7 +188,7 @@ class NodeMembershipPlannerTest {
 
     @Test
     void marksADrainForAShutdownSoThatTheMemberKeepsItsVote() {
-        NodeFacts shuttingDown = new NodeFacts("n1", Map.of("zone", "a"), Optional.of("off"), true);
+        NodeFacts shuttingDown = new NodeFacts("n1", Map.of("zone", "a"), Optional.of("off"), true, false);
 
         assertThat(next(List.of(member(1, MARKED, false, true)), List.of(shuttingDown), BOTH, 0))
                 .containsExactly(

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.api.MemberLabels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,11 @@ public record Member(
     /** The open session, if there is one. */
     public Optional<SessionId> session() {
         return open ? Optional.of(new SessionId(id, lastEpoch)) : Optional.empty();
+    }
+
+    /** Whether it runs on a machine of a Kubernetes control plane. */
+    public boolean ofControlPlane() {
+        return MemberLabels.isSet(labels, MemberLabels.CONTROL_PLANE);
     }
 
     /** Whether {@code other} is a new name for it that it can have now. */

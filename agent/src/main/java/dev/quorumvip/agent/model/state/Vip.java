@@ -6,6 +6,8 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import dev.quorumvip.agent.model.state.Assignment.Amendment;
+import dev.quorumvip.api.ControlPlaneVip;
+import dev.quorumvip.api.MemberLabels;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,12 @@ public record Vip(
     /** The node that may hold it now. */
     public Optional<NodeId> holder() {
         return assignment.map(a -> a.session().node());
+    }
+
+    /** Whether it is the address of a Kubernetes control plane. */
+    public boolean ofControlPlane() {
+        return name.equals(ControlPlaneVip.NAME)
+                || MemberLabels.isSet(definition.nodeSelector(), MemberLabels.CONTROL_PLANE);
     }
 
     /** The addresses in its definition, and those that its holder may still have on an interface. */

@@ -616,7 +616,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         }
         removed = true;
         // A static Pod is not recreated when its Node returns, and its machine must vote again.
-        boolean startsAgain = config.awaitFounding() && parts.labels().containsKey(MemberLabels.CONTROL_PLANE);
+        boolean startsAgain = config.awaitFounding() && MemberLabels.isSet(parts.labels(), MemberLabels.CONTROL_PLANE);
         if (!startsAgain) {
             LOG.error(
                     "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");

@@ -2,8 +2,10 @@ package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,9 +17,35 @@ import java.util.stream.Collectors;
  * @param unfit members that must not become voters: they are stopping, or their Raft port cannot be reached
  * @param drained members that may be switched off at any moment
  * @param stopping members whose agents are stopping, if one of them waits for its vote to be moved
+ * @param avoided members that should not vote if a spare can vote instead. The voter set never shrinks for them
+ * @param onlyVoter the member that should have the vote if there is {@linkplain OnlyVote only one}; empty if any may
  */
 public record Availability(
-        Set<NodeId> live, Set<NodeId> lost, Set<NodeId> unfit, Set<NodeId> drained, Set<NodeId> stopping) {
+        Set<NodeId> live,
+        Set<NodeId> lost,
+        Set<NodeId> unfit,
+        Set<NodeId> drained,
+        Set<NodeId> stopping,
+        Set<NodeId> avoided,
+        Optional<NodeId> onlyVoter) {
+
+    /** Without a preference among the members that stay. */
+    Availability(Set<NodeId> live, Set<NodeId> lost, Set<NodeId> unfit, Set<NodeId> drained, Set<NodeId> stopping) {
+        this(live, lost, unfit, drained, stopping, Set.of(), Optional.empty());
+    }
+
+    Availability avoiding(Set<NodeId> nodes) {
+        return new Availability(live, lost, unfit, drained, stopping, nodes, onlyVoter);
+    }
+
+    Availability withOnlyVoter(Optional<NodeId> node) {
+        return new Availability(live, lost, unfit, drained, stopping, avoided, node);
+    }
+
+    /** Sorts the members that should rather vote first. */
+    Comparator<NodeId> fittestFirst(ClusterState state) {
+        return Comparator.<NodeId, Boolean>comparing(departing(state)::contains).thenComparing(avoided::contains);
+    }
 
     /** The members that are no voters, and may become ones. */
     Set<NodeId> spares(ClusterState state) {

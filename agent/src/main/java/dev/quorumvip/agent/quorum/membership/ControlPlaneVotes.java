@@ -7,26 +7,26 @@ import dev.quorumvip.api.MemberLabels;
 import java.util.function.Predicate;
 
 /**
- * Restricts voting to the members of a Kubernetes control plane, if there are any. The agents of other nodes start only when the
- * control plane's VIP is served. If that needed their votes, nothing would start after a power outage.
+ * Restricts voting to the members of a Kubernetes control plane, if there are any, and to their witnesses. The agents of other
+ * nodes start only when the control plane's VIP is served. If that needed their votes, nothing would start after a power outage.
  */
 final class ControlPlaneVotes {
     private ControlPlaneVotes() {}
 
     /** Whether the cluster has a member of a control plane. */
     static boolean apply(ClusterState state) {
-        return state.members().values().stream().anyMatch(member -> isLabelled(member) && !member.leaving());
+        return state.members().values().stream().anyMatch(member -> member.ofControlPlane() && !member.leaving());
     }
 
     /** Which nodes may vote. */
     static Predicate<NodeId> allowed(ClusterState state) {
         return apply(state)
                 ? node ->
-                        state.member(node).filter(ControlPlaneVotes::isLabelled).isPresent()
+                        state.member(node).filter(ControlPlaneVotes::needsNoVip).isPresent()
                 : node -> true;
     }
 
-    private static boolean isLabelled(Member member) {
-        return member.labels().containsKey(MemberLabels.CONTROL_PLANE);
+    private static boolean needsNoVip(Member member) {
+        return member.ofControlPlane() || MemberLabels.isWitness(member.labels());
     }
 }

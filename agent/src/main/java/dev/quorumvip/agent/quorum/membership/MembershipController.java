@@ -17,6 +17,7 @@ import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.api.MemberLabels;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -54,6 +55,7 @@ public final class MembershipController {
     private final Duration liveSpan;
     private final VoterRules voterRules;
     private final Runnable lookAgain;
+    private final OnlyVote onlyVote;
     private final OwnReconfiguration reconfiguration = new OwnReconfiguration();
     private Optional<PortWatch> ports = Optional.empty();
     private Optional<VoterSet> votersSeen = Optional.empty();
@@ -88,6 +90,7 @@ public final class MembershipController {
         this.liveSpan = liveSpan;
         this.voterRules = voterRules;
         this.lookAgain = lookAgain;
+        this.onlyVote = new OnlyVote(self);
     }
 
     /** Call whenever this node is observed to be the leader. */
@@ -97,6 +100,7 @@ public final class MembershipController {
 
     public void leadershipChanged(long now) {
         leadingSince = now;
+        onlyVote.leadershipChanged();
     }
 
     /** Whether a step is in progress. */
@@ -115,11 +119,14 @@ public final class MembershipController {
         }
         nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();
         boolean suspectsOwnLink = successors.suspectsOwnLink(now);
+        Availability nodes = availability(state, now);
+        Optional<NodeId> onlyVoter =
+                onlyVote.afterWait(nodes.onlyVoter(), consensus.raftMembers().keySet(), now);
         Optional<Step> step = MembershipPlanner.next(new MembershipPlanner.View(
                 state,
                 consensus.raftMembers(),
                 live(now),
-                availability(state, now),
+                nodes.withOnlyVoter(onlyVoter),
                 heardSinceLastChange(state, now),
                 ownVoter.table().hasRetired(state.voters().orElseThrow().version()),
                 successors.at(state, now),
@@ -281,6 +288,24 @@ public final class MembershipController {
 
     /** How many failures the cluster can tolerate, as this voter sees it. */
     public Tolerance failureTolerance(ClusterState state, long now) {
+        return awaitedOnlyVoter(state, now)
+                .map(successor -> OnlyVote.waiting(state, successor))
+                .orElseGet(() -> quorumTolerance(state, now));
+    }
+
+    /** The member that gets the only vote next, unless the voters change for another reason. */
+    private Optional<NodeId> awaitedOnlyVoter(ClusterState state, long now) {
+        if (state.voters().orElseThrow().members().size() > 1) {
+            return Optional.empty();
+        }
+        Availability nodes = availability(state, now);
+        return nodes.onlyVoter()
+                .filter(any -> VoterPlanner.next(
+                                state, nodes.withOnlyVoter(Optional.empty()), self, Set.of(), voterRules)
+                        .isEmpty());
+    }
+
+    private Tolerance quorumTolerance(ClusterState state, long now) {
         Set<NodeId> live = peers.live(liveSpan, now).keySet();
         return new QuorumHealth(
                         state,
@@ -315,12 +340,22 @@ public final class MembershipController {
                 .filter(Member::drained)
                 .map(Member::id)
                 .collect(Collectors.toSet());
-        return new Availability(
-                live(now).keySet(),
-                lost,
-                unfit,
-                drained.isEmpty() || movesVotes(state) ? drained : Set.of(),
-                stopping.ifOneWaits(now));
+        Availability nodes = new Availability(
+                        live(now).keySet(),
+                        lost,
+                        unfit,
+                        drained.isEmpty() || movesVotes(state) ? drained : Set.of(),
+                        stopping.ifOneWaits(now))
+                .avoiding(avoided(state));
+        return nodes.withOnlyVoter(OnlyVote.best(state, nodes, peers, now).filter(any -> movesVotes(state)));
+    }
+
+    /** The members that should not vote if a spare can vote instead. */
+    private static Set<NodeId> avoided(ClusterState state) {
+        return state.members().values().stream()
+                .filter(member -> MemberLabels.isSet(member.labels(), MemberLabels.CORDONED))
+                .map(Member::id)
+                .collect(Collectors.toSet());
     }
 
     /** A live voter that could lead instead of this node. */

@@ -163,10 +163,10 @@ public final class MembershipPlanner {
     private static Optional<NodeId> spareOutsideRaft(View view, VoterSet voters, NodeId newcomer) {
         Set<NodeId> then = new HashSet<>(voters.members().keySet());
         then.add(newcomer);
-        Set<NodeId> departing = view.nodes.departing(view.state);
         return view.nodes.spares(view.state).stream()
                 .filter(n -> !then.contains(n) && !view.raft.containsKey(n))
-                .min(Comparator.<NodeId, Boolean>comparing(departing::contains)
+                .min(view.nodes
+                        .fittestFirst(view.state)
                         .thenComparing(new Zones(view.state, view.rules, then).fewestFirst()));
     }
 

@@ -20,6 +20,8 @@ public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
 
     public enum Cause {
         VOTERS_CHANGING,
+        /** The only voter waits to give its vote to the node. */
+        ONLY_VOTE_MOVING,
         LINKS_UNTESTED,
         /** The nodes have not reported the results of their rehearsals yet. */
         UNPROVEN,

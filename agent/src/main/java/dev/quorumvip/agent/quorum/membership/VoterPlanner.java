@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * vote, so that any majority of the voters serves after a shutdown. The set shrinks only for a drained voter that stops when the
  * quorum would otherwise end, and only until the voters that still run are a majority.
  *
+ * <p>A voter that is {@linkplain Availability#avoided avoided} is replaced by a spare that is neither departing nor avoided.
+ * Without one, it keeps its vote. A single voter gives its vote to the member that {@link OnlyVote} names.
+ *
  * <p>With a {@linkplain ControlPlaneVotes control plane}, only its members vote, and a drain never shrinks the set.
  */
 public final class VoterPlanner {
@@ -84,7 +87,7 @@ public final class VoterPlanner {
             goingDown.retainAll(nodes.stopping());
         }
         this.spares = nodes.spares(state).stream()
-                .sorted(Comparator.<NodeId, Boolean>comparing(departing::contains)
+                .sorted(nodes.fittestFirst(state)
                         .thenComparing(n -> !preferred.contains(n))
                         .thenComparing(zones.fewestFirst()))
                 .toList();
@@ -128,7 +131,13 @@ public final class VoterPlanner {
                     .or(() -> spares.isEmpty() ? firstSafeRemoval(leaving(unwanted)) : addSpare());
         }
         boolean replaces = hasDepartingVoter() && spares.stream().anyMatch(this::stays);
-        return replaces || canGrowBy(2) ? addSpare() : Optional.empty();
+        if (replaces || canGrowBy(2)) {
+            return addSpare();
+        }
+        if (size == 1) {
+            return nodes.onlyVoter().filter(spares::contains).map(Change.Add::new);
+        }
+        return hasAvoidedVoter() && spares.stream().anyMatch(this::isFit) ? addSpare() : Optional.empty();
     }
 
     private Stream<NodeId> voters() {
@@ -141,6 +150,14 @@ public final class VoterPlanner {
 
     private boolean hasDepartingVoter() {
         return voters().anyMatch(v -> departing.contains(v) && nodes.live().contains(v));
+    }
+
+    private boolean isFit(NodeId node) {
+        return stays(node) && !nodes.avoided().contains(node);
+    }
+
+    private boolean hasAvoidedVoter() {
+        return voters().anyMatch(v -> stays(v) && !isFit(v));
     }
 
     private boolean keepsRunning(NodeId node) {
@@ -203,13 +220,17 @@ public final class VoterPlanner {
     }
 
     private List<NodeId> dispensable() {
-        return hasDepartingVoter()
-                ? inOrderOfRemoval(voters().filter(v -> !stays(v))).stream()
-                        .sorted(Comparator.comparing(this::keepsRunning))
-                        .toList()
-                : voters().filter(v -> !v.equals(leader))
-                        .sorted(zones.mostFirst())
-                        .toList();
+        if (hasDepartingVoter()) {
+            return inOrderOfRemoval(voters().filter(v -> !stays(v))).stream()
+                    .sorted(Comparator.comparing(this::keepsRunning))
+                    .toList();
+        }
+        boolean two = voters.members().size() == 2;
+        if (!two && hasAvoidedVoter()) {
+            return inOrderOfRemoval(voters().filter(v -> !isFit(v)));
+        }
+        NodeId kept = nodes.onlyVoter().filter(v -> two && voters.contains(v)).orElse(leader);
+        return voters().filter(v -> !v.equals(kept)).sorted(zones.mostFirst()).toList();
     }
 
     private Optional<Change> firstSafeRemoval(List<NodeId> candidates) {

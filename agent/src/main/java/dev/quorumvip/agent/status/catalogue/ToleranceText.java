@@ -38,12 +38,15 @@ public final class ToleranceText {
         String nodes = (limit.nodes().size() == 1 ? "node " : "nodes ") + String.join(", ", limit.nodes());
         return switch (limit.cause()) {
             case VOTERS_CHANGING -> "the voters are being changed; wait until the change is complete";
+            case ONLY_VOTE_MOVING ->
+                only + "its vote is about to move to " + nodes + ". Keep both machines running until then. "
+                        + "If the vote has moved recently, that takes up to 5 minutes";
             case LINKS_UNTESTED -> "the links between the members are being tested; wait a few seconds";
             case ONE_VOTER_ALLOWED -> only + "raise --max-voters to 3 or more on all agents";
             case TOO_FEW_MEMBERS ->
                 only + "add " + (limit.nodes().size() == 2 ? "a third machine" : "two more machines")
                         + " with 'quorumvip members add'. One of the three machines may be a witness";
-            case SMALL_CONTROL_PLANE -> only + "only control-plane machines vote, so run three of them";
+            case SMALL_CONTROL_PLANE -> only + "only control-plane machines and witnesses vote, so run three in all";
             case SILENT ->
                 nodes
                         + " cannot be reached. Start the agent there and open its cluster port. Alternatively, add a machine";
