@@ -57,9 +57,6 @@ spec:
                     port: 6443
                     scheme: https
                     path: /readyz
-                    statuses:
-                    - 200-299
-                    - "401"
                     tls:
                       skipVerify: true
                   interval: 500ms
@@ -130,7 +127,7 @@ spec:
         - {name: config, mountPath: /run/quorumvip-control-plane, readOnly: true}
         # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
         - {name: tmp, mountPath: /tmp}
-    # Founds or joins the cluster, and removes the members of deleted Nodes. Serving and failover do not need it.
+    # Founds or joins the cluster, removes the members of deleted Nodes, and renews credentials. Serving and failover do not need it.
     - name: membership
       image: ghcr.io/quorum-vip/quorum-vip:0.5.0
       imagePullPolicy: IfNotPresent
@@ -148,8 +145,8 @@ spec:
         limits: {memory: 256Mi}
       volumeMounts:
         - {name: data, mountPath: /var/lib/quorumvip}
-        - {name: config, mountPath: /run/quorumvip-control-plane, readOnly: true}
-        - {name: kubeconfig, mountPath: /etc/kubernetes/controller-manager.conf, readOnly: true}
+        - {name: config, mountPath: /run/quorumvip-control-plane}
+        - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
   volumes:
     - name: data
       hostPath: {path: /var/lib/quorumvip, type: DirectoryOrCreate}
@@ -157,7 +154,5 @@ spec:
       hostPath: {path: /run/quorumvip-control-plane, type: DirectoryOrCreate}
     - name: kubernetes
       hostPath: {path: /etc/kubernetes, type: Directory}
-    - name: kubeconfig
-      hostPath: {path: /etc/kubernetes/controller-manager.conf, type: File}
     - name: tmp
       emptyDir: {sizeLimit: 64Mi}

@@ -1,11 +1,12 @@
 package dev.quorumvip.operator;
 
+import java.time.Duration;
 import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.operator.agents.AgentConnections;
 import dev.quorumvip.operator.controlplane.AgentData;
 import dev.quorumvip.operator.controlplane.KubeadmFiles;
 import dev.quorumvip.operator.controlplane.LocalApiServer;
-import dev.quorumvip.operator.controlplane.MembershipKeeper;
+import dev.quorumvip.operator.controlplane.MembershipContainer;
 import dev.quorumvip.operator.controlplane.Preparation;
 import dev.quorumvip.operator.controlplane.RunDirectory;
 import dev.quorumvip.operator.failures.Reason;
@@ -83,8 +84,14 @@ abstract class StaticPodCommand implements Callable<Integer> {
     @Command(
             name = "membership",
             description =
-                    "In a control plane's static Pod: found or join the cluster, and remove the members of deleted Nodes.")
+                    "In a control plane's static Pod: found or join the cluster, remove the members of deleted Nodes, and renew credentials.")
     static final class Membership extends StaticPodCommand {
+        /** The operator looks every 30 s, a kubelet updates a mounted Secret within 90 s, and an agent looks every 10 s. */
+        @Option(
+                names = "--rotation-stage-seconds",
+                description = "how long changed credentials may take to reach every agent; default: ${DEFAULT-VALUE}")
+        private int stageSeconds = 180;
+
         @Override
         void run(KubeadmFiles kubeadm, RunDirectory run, AgentData data)
                 throws IOException, TlsFilesException, InterruptedException {
@@ -95,10 +102,11 @@ abstract class StaticPodCommand implements Callable<Integer> {
                             new TlsIdentity.Listener() {});
                     AgentConnections agents =
                             new AgentConnections(OperatorProcess.AGENT_CALL, Optional.of(ClientTls.of(identity)));
-                    LocalApiServer kubernetes = LocalApiServer.at(run.apiServer(), kubeadm.kubeconfig())) {
-                MembershipKeeper keeper = new MembershipKeeper(kubernetes, agents, run, data, System::nanoTime);
+                    MembershipContainer container = new MembershipContainer(kubeadm, run, data, agents,
+                            endpoint -> LocalApiServer.at(endpoint, kubeadm.kubeconfig()), Duration.ofSeconds(stageSeconds), System::nanoTime)) {
                 while (true) {
-                    Thread.sleep(keeper.step());
+                    Thread.sleep(container.step());
+                    identity.look();
                 }
             }
         }

@@ -75,14 +75,16 @@ class ManifestCommandTest {
     }
 
     @Test
-    void onlyTheInitContainerSeesKubeadmsDirectoryAndTheAgentNoneOfItsFiles() throws Exception {
+    void theAgentSeesNoneOfKubeadmsFiles() throws Exception {
         JsonNode pod =
-                YAML.readTree(of("static-pod", List.of("--vip=192.0.2.5/24")).out());
+                YAML.readTree(of("static-pod", List.of("--vip=192.0.2.5/24", "--certificates-dir=/srv/pki")).out());
 
+        assertThat(pod.at("/spec/volumes").findValuesAsText("path")).contains("/srv/pki");
+        assertThat(pod.at("/spec/initContainers/0").findValuesAsText("mountPath")).contains("/srv/pki");
         assertThat(pod.at("/spec/containers/0/volumeMounts").findValuesAsText("name"))
                 .containsExactly("data", "config", "tmp");
         assertThat(pod.at("/spec/containers/1/volumeMounts").findValuesAsText("name"))
-                .containsExactly("data", "config", "kubeconfig");
+                .containsExactly("data", "config", "kubernetes", "certificates");
     }
 
     @Test

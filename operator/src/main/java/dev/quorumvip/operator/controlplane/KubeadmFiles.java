@@ -21,9 +21,12 @@ public record KubeadmFiles(Path directory) {
     private static final Pattern ENDPOINT = Pattern.compile(
             Pattern.quote(ENDPOINT_ANNOTATION) + "[\"']?:\\s*[\"']?((?:[0-9.]+|\\[[0-9a-fA-F:.]+]):[0-9]+)");
 
+    private static final Pattern SIGNING_KEY = Pattern.compile("--service-account-signing-key-file=(/[^\\s\"']+)");
+    private static final Path USUAL_DIRECTORY = Path.of("/etc/kubernetes");
+
     /** {@code HOST:PORT} of this machine's API server. */
     String apiServer() throws IOException {
-        Path manifest = directory.resolve("manifests/kube-apiserver.yaml");
+        Path manifest = apiServerManifest();
         Matcher endpoint = ENDPOINT.matcher(Files.readString(manifest));
         if (!endpoint.find()) {
             throw new IOException(manifest + " lacks the annotation " + ENDPOINT_ANNOTATION + ", which kubeadm writes");
@@ -54,7 +57,26 @@ public record KubeadmFiles(Path directory) {
         return directory.resolve("controller-manager.conf");
     }
 
-    private Path key() {
-        return directory.resolve("pki/sa.key");
+    /** In another {@code certificatesDir}, the API server's flag says where the key is. */
+    private Path key() throws IOException {
+        Path usual = directory.resolve("pki/sa.key");
+        if (Files.exists(usual)) {
+            return usual;
+        }
+        Matcher flag = SIGNING_KEY.matcher(Files.readString(apiServerManifest()));
+        if (!flag.find()) {
+            return usual;
+        }
+        Path named = Path.of(flag.group(1));
+        Path beside = named.resolveSibling("sa.key");
+        Path key = beside.startsWith(USUAL_DIRECTORY) ? directory.resolve(USUAL_DIRECTORY.relativize(beside)) : beside;
+        if (!Files.exists(key)) {
+            throw new IOException("this Pod cannot see " + beside + ": generate its manifest with --certificates-dir " + beside.getParent());
+        }
+        return key;
+    }
+
+    private Path apiServerManifest() {
+        return directory.resolve("manifests/kube-apiserver.yaml");
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.controlplane;
 
+import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -33,7 +34,7 @@ public record Preparation(
         String stamp = kubeadm.stamp(trust);
         ForeignData.setAside(data, cluster(apiServer, stamp), wall.instant());
         data.giveToAgent();
-        run.write(config, apiServer, trust, stamp);
+        run.write(config, apiServer, new StoredCredentials(data).credentials().orElseGet(() -> ControlPlaneCredentials.of(trust)), stamp);
         LOG.atInfo().addKeyValue("api_server", apiServer).log("this machine is prepared");
     }
 

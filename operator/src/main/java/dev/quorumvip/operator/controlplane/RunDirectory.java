@@ -1,7 +1,9 @@
 package dev.quorumvip.operator.controlplane;
 
+import java.util.Optional;
+import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.files.WholeFile;
-import dev.quorumvip.operator.secrets.ControlPlaneTrust;
+import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 /** The files that the init container writes for the other two containers, and for root's commands. */
 public record RunDirectory(Path path) {
     private static final int CLUSTER_PORT = 8800;
+    private static final String CONFIG = "quorumvip.yaml";
 
     /** The init container runs with the agent's group. */
     private static final String ROOT_AND_AGENT = "r--r-----";
@@ -23,24 +26,58 @@ public record RunDirectory(Path path) {
      * @param config the agent's configuration, without its address
      * @param apiServer {@code HOST:PORT} of this machine's API server, whose address the agent uses too
      */
-    void write(String config, String apiServer, ControlPlaneTrust trust, String stamp) throws IOException {
-        String host = apiServer.substring(0, apiServer.lastIndexOf(':'));
-        WholeFile.write(
-                path.resolve("quorumvip.yaml"),
-                "bind-cluster: \"" + host + ":" + CLUSTER_PORT + "\"\n" + config,
-                ROOT_AND_AGENT);
-        WholeFile.write(path.resolve("cluster.secret"), trust.clusterSecret(), ROOT_AND_AGENT);
-        writeAll("tls", trust.forMachine(), ROOT_AND_AGENT);
-        writeAll("chart", trust.forChart(), ROOT_ONLY);
-        WholeFile.write(path.resolve("api-server"), apiServer, ROOT_ONLY);
-        WholeFile.write(path.resolve("stamp"), stamp, ROOT_ONLY);
+    void write(String config, String apiServer, ControlPlaneCredentials credentials, String stamp) throws IOException {
+        update(path.resolve(CONFIG), "bind-cluster: \"" + host(apiServer) + ":" + CLUSTER_PORT + "\"\n" + config, ROOT_AND_AGENT);
+        use(credentials);
+        update(path.resolve("api-server"), apiServer, ROOT_ONLY);
+        stamp(stamp);
     }
 
-    private void writeAll(String name, Map<String, String> files, String mode) throws IOException {
+    /** Writes the files that differ. A running agent reads them again by itself. */
+    void use(ControlPlaneCredentials credentials) throws IOException {
+        update(path.resolve("cluster.secret"), credentials.clusterSecret(), ROOT_AND_AGENT);
+        updateAll("tls", credentials.forMachine(), ROOT_AND_AGENT);
+        updateAll("chart", credentials.data(), ROOT_ONLY);
+    }
+
+    private void updateAll(String name, Map<String, String> files, String mode) throws IOException {
         Path directory = Files.createDirectories(path.resolve(name));
         for (Map.Entry<String, String> file : files.entrySet()) {
-            WholeFile.write(directory.resolve(file.getKey()), file.getValue(), mode);
+            update(directory.resolve(file.getKey()), file.getValue(), mode);
         }
+        try (Stream<Path> present = Files.list(directory)) {
+            for (Path file : present.toList()) {
+                if (!files.containsKey(String.valueOf(file.getFileName()))) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private static void update(Path file, String text, String mode) throws IOException {
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            WholeFile.write(file, text, mode);
+        }
+    }
+
+    private static String host(String apiServer) {
+        return apiServer.substring(0, apiServer.lastIndexOf(':'));
+    }
+
+    /** The agent's own address, if that selects its default interface. */
+    Optional<Address> addressOfDefaultInterface() throws IOException {
+        return Files.readAllLines(path.resolve(CONFIG)).contains("iface: auto")
+                ? Optional.of(Address.parse(host(apiServer()).replaceAll("[\\[\\]]", "")))
+                : Optional.empty();
+    }
+
+    /** False with the manifest of 0.4.0, which also hides {@code sa.key} from the container {@code membership}. */
+    boolean isWritable() {
+        return Files.isWritable(path);
+    }
+
+    void stamp(String stamp) throws IOException {
+        update(path.resolve("stamp"), stamp, ROOT_ONLY);
     }
 
     /** This machine's certificate. */
@@ -58,7 +95,7 @@ public record RunDirectory(Path path) {
         return Files.readString(path.resolve("stamp"));
     }
 
-    /** See {@link ControlPlaneTrust#forChart}. */
+    /** See {@link ControlPlaneCredentials#data}. */
     Map<String, String> forChart() throws IOException {
         Map<String, String> data = new HashMap<>();
         try (Stream<Path> files = Files.list(path.resolve("chart"))) {

@@ -1,5 +1,9 @@
 package dev.quorumvip.operator.secrets;
 
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import dev.quorumvip.tls.Der;
 import dev.quorumvip.tls.TlsRole;
 import java.math.BigInteger;
@@ -90,6 +94,17 @@ final class Authority {
 
     /** A certificate with its key, both PEM. */
     record Issued(String certificate, String key) {}
+
+    /** Whether this PEM text begins with the certificate of an authority that static Pods have derived. */
+    static boolean isDerived(String certificates) {
+        try {
+            X509Certificate first = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.US_ASCII)));
+            return first.getSigAlgName().equals(ED25519.name()) && first.getNotAfter().toInstant().equals(NEVER);
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
 
     /** Its own certificate, PEM. */
     String certificate() {

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * several replicas run concurrently or one is interrupted.
  *
  * <p>If a control plane has static Pods, the Secrets get the credentials that those Pods have published, so that all
- * agents trust each other.
+ * agents trust each other. Only such copies are ever changed: they follow a rotation.
  */
 public final class SecretKeeper extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(SecretKeeper.class);
@@ -54,6 +54,7 @@ public final class SecretKeeper extends Loop {
     static final String AUTHORITIES = "ca.crt";
     private static final String AGENTS_CERTIFICATE = "agent.crt";
     private static final String AGENTS_KEY = "agent.key";
+    private static final List<String> IDENTITIES = List.of(CERTIFICATE, KEY, AUTHORITIES, AGENTS_CERTIFICATE, AGENTS_KEY);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -111,10 +112,37 @@ public final class SecretKeeper extends Loop {
         names.cluster().ifPresent(name -> present(name, "Opaque", this::clusterSecret));
         if (names.tls().isPresent()) {
             Map<String, String> own = present(names.tls().get().operator(), "kubernetes.io/tls", this::identities);
-            present(names.tls().get().agent(), "kubernetes.io/tls", () -> agents(own));
+            Map<String, String> found = own;
+            present(names.tls().get().agent(), "kubernetes.io/tls", () -> agents(found));
+            if (Authority.isDerived(own.getOrDefault(AUTHORITIES, ""))) {
+                own = followControlPlane(names.tls().get(), own);
+            }
             if (directory != null) {
                 write(directory, own);
             }
+        }
+    }
+
+    /** Updates the copies of the static Pods' credentials, and returns the operator's. */
+    private Map<String, String> followControlPlane(SecretNames.Tls tls, Map<String, String> own) {
+        Optional<Map<String, String>> published = published().filter(data -> new ControlPlaneCredentials(data).servesMachines());
+        if (published.isEmpty()) {
+            return own;
+        }
+        Map<String, String> operator = only(published.get(), IDENTITIES);
+        names.cluster().ifPresent(name -> update(name, only(published.get(), List.of(CLUSTER_SECRET))));
+        update(tls.agent(), agents(operator));
+        update(tls.operator(), operator);
+        return operator;
+    }
+
+    private void update(String name, Map<String, String> data) {
+        if (!data.equals(known.get(name))) {
+            Secret there = client.secrets().inNamespace(namespace).withName(name).require();
+            there.setData(encoded(data));
+            client.resource(there).update();
+            known.put(name, data);
+            LOG.atInfo().addKeyValue("secret", name).log("Secret updated with the control plane's credentials");
         }
     }
 
@@ -140,21 +168,39 @@ public final class SecretKeeper extends Loop {
         return data;
     }
 
-    private static Map<String, String> decoded(Secret secret) {
+    /** A Secret's data as text. */
+    public static Map<String, String> decoded(Secret secret) {
         return each(secret.getData(), text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
-    /** These keys of the Secret that a control plane's static Pods have published; empty if there is no such Secret. */
-    private Optional<Map<String, String>> ofControlPlane(String... keys) {
+    /** Text as a Secret's data. */
+    public static Map<String, String> encoded(Map<String, String> data) {
+        return each(data, text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** What a control plane's static Pods have published; empty if there is no such Secret. */
+    private Optional<Map<String, String>> published() {
         return Optional.ofNullable(client.secrets()
                         .inNamespace(ControlPlaneTrust.NAMESPACE)
                         .withName(ControlPlaneTrust.SECRET)
                         .get())
-                .map(secret -> {
-                    Map<String, String> data = new HashMap<>(decoded(secret));
-                    data.keySet().retainAll(List.of(keys));
-                    return data;
-                });
+                .map(SecretKeeper::decoded);
+    }
+
+    /** These keys of {@link #published}, for a missing Secret. */
+    private Optional<Map<String, String>> ofControlPlane(List<String> keys) {
+        Optional<Map<String, String>> copy = published().map(data -> only(data, keys));
+        if (copy.isPresent()) {
+            LOG.info("a missing Secret gets the static Pods' credentials, not new ones. To replace those, rotate"
+                    + " sa.key: see docs/kubernetes/CONTROL-PLANE.md");
+        }
+        return copy;
+    }
+
+    private static Map<String, String> only(Map<String, String> data, List<String> keys) {
+        Map<String, String> some = new HashMap<>(data);
+        some.keySet().retainAll(keys);
+        return some;
     }
 
     private Secret create(String name, String type, Map<String, String> data) {
@@ -168,7 +214,7 @@ public final class SecretKeeper extends Loop {
                 .addToAnnotations("helm.sh/resource-policy", "keep")
                 .endMetadata()
                 .withType(type)
-                .withData(each(data, text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))))
+                .withData(encoded(data))
                 .build();
         try {
             Secret created = client.resource(secret).create();
@@ -191,7 +237,7 @@ public final class SecretKeeper extends Loop {
     }
 
     private Map<String, String> clusterSecret() {
-        return ofControlPlane(CLUSTER_SECRET).orElseGet(SecretKeeper::randomSecret);
+        return ofControlPlane(List.of(CLUSTER_SECRET)).orElseGet(SecretKeeper::randomSecret);
     }
 
     private static Map<String, String> randomSecret() {
@@ -201,7 +247,7 @@ public final class SecretKeeper extends Loop {
     }
 
     private Map<String, String> identities() {
-        return ofControlPlane(CERTIFICATE, KEY, AUTHORITIES, AGENTS_CERTIFICATE, AGENTS_KEY)
+        return ofControlPlane(IDENTITIES)
                 .orElseGet(() -> identities(new Authority(wall.instant(), validity)));
     }
 

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.operator.PatientClient;
@@ -48,7 +49,7 @@ class MembershipKeeperTest {
     void prepare() throws IOException {
         kubernetes = new LocalApiServer(client);
         run = new RunDirectory(root);
-        run.write("", "10.0.0.1:6443", new ControlPlaneTrust("key"), "stamp");
+        run.write("", "10.0.0.1:6443", ControlPlaneCredentials.of(new ControlPlaneTrust("key")), "stamp");
         data = new AgentData(Files.createDirectory(root.resolve("data")));
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()

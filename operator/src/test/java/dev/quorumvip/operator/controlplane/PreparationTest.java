@@ -85,6 +85,23 @@ class PreparationTest {
         assertThat(run.path()).isEmptyDirectory();
     }
 
+    @Test
+    void findsTheKeyInAnotherCertificatesDir() throws Exception {
+        Path manifest = root.resolve("etc/manifests/kube-apiserver.yaml");
+        String before = Files.readString(manifest);
+        String secret = kubeadm.trust().clusterSecret();
+        Files.move(root.resolve("etc/pki"), root.resolve("etc/ssl"));
+        Files.writeString(manifest, before + "- --service-account-signing-key-file=/etc/kubernetes/ssl/sa.key\n");
+        assertThat(kubeadm.trust().clusterSecret()).isEqualTo(secret);
+
+        Path outside = root.resolve("srv");
+        Files.writeString(manifest, before + "- --service-account-signing-key-file=" + outside + "/sa.key\n");
+        assertThatThrownBy(this::prepare).hasMessageEndingWith("--certificates-dir " + outside);
+        Files.move(root.resolve("etc/ssl"), outside);
+        prepare();
+        assertThat(run.path().resolve("cluster.secret")).hasContent(secret);
+    }
+
     /** The value is from {@code openssl kdf}. Agents of all releases must agree on it. */
     @Test
     void theSecretDependsOnlyOnTheKey() {

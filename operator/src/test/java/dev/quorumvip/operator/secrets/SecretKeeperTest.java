@@ -107,6 +107,46 @@ class SecretKeeperTest {
     }
 
     @Test
+    void copiesFollowARotation() throws Exception {
+        ControlPlaneCredentials first = ControlPlaneCredentials.of(new ControlPlaneTrust("key"));
+        ControlPlaneCredentials switched = first.announce(ControlPlaneCredentials.of(new ControlPlaneTrust("next"))).advance();
+        publish(first);
+        SecretKeeper keeper = keeper();
+        TlsFiles own = keeper.files();
+
+        publish(switched);
+        keeper.keep();
+
+        assertThat(text("cluster", "secret")).isEqualTo(switched.clusterSecret());
+        assertThat(text("agent", "tls.crt")).isEqualTo(switched.data().get("agent.crt"));
+        assertThat(text("agent", "ca.crt")).isEqualTo(switched.data().get("ca.crt"));
+        assertThat(own.certificate()).hasContent(switched.data().get("tls.crt"));
+    }
+
+    @Test
+    void secretsThatAreNoCopiesDoNotFollowStaticPods() throws Exception {
+        keeper().keep();
+        Map<String, Map<String, String>> made = secrets();
+
+        publish(ControlPlaneCredentials.of(new ControlPlaneTrust("key")));
+        keeper().keep();
+
+        assertThat(secrets()).isEqualTo(made);
+    }
+
+    private void publish(ControlPlaneCredentials credentials) {
+        client.secrets().inNamespace(ControlPlaneTrust.NAMESPACE).delete();
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(ControlPlaneTrust.SECRET)
+                        .withNamespace(ControlPlaneTrust.NAMESPACE)
+                        .endMetadata()
+                        .withData(SecretKeeper.encoded(credentials.data()))
+                        .build())
+                .create();
+    }
+
+    @Test
     void secretsOfAnEarlierReleaseStayAsTheyAre() throws Exception {
         Map<String, String> old = Map.of("tls.crt", "b2xk", "tls.key", "b2xk", "ca.crt", "b2xk");
         secret("operator", old);

@@ -63,7 +63,7 @@ final class FirstVip {
     }
 
     private Map<String, Object> define(@Nullable String port, Map<String, String> selector, Set<String> machines) {
-        List<Map<String, Object>> checks = checks(port);
+        List<Map<String, Object>> checks = checks(port, !selector.isEmpty());
         String name = options.vipName == null ? ControlPlaneVip.NAME : options.vipName;
         VipName.problemOf("name", name).ifPresent(problem -> problems.add("--vip-name", problem.message()));
         if (options.vips == null) {
@@ -97,7 +97,7 @@ final class FirstVip {
     }
 
     /** One check finds an API server that has ended within 0.1 s. The other finds one that hangs within 1.6 s. */
-    private List<Map<String, Object>> checks(@Nullable String portOption) {
+    private List<Map<String, Object>> checks(@Nullable String portOption, boolean hasToken) {
         if (portOption == null) {
             refuseGiven("--health-check-", "has no effect without --health-check-port");
             return List.of();
@@ -111,8 +111,10 @@ final class FirstVip {
         http.put("port", port);
         http.put("scheme", "https");
         http.put("path", options.healthCheckPath == null ? "/readyz" : options.healthCheckPath);
-        // With --anonymous-auth=false, 401 is the only answer that a check can get.
-        http.put("statuses", List.of("200-299", "401"));
+        if (!hasToken) {
+            // With --anonymous-auth=false, 401 is the only answer that a check without a token can get.
+            http.put("statuses", List.of("200-299", "401"));
+        }
         http.put("tls", trust());
         Map<String, Object> ready = new LinkedHashMap<>();
         ready.put("name", "apiserver");

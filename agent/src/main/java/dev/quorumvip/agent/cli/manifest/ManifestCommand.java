@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.cli.manifest;
 
+import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,10 +116,19 @@ public final class ManifestCommand implements Runnable {
         @Mixin
         private ManifestOptions.OfImage image = new ManifestOptions.OfImage();
 
+        @Option(
+                names = "--certificates-dir",
+                paramLabel = "DIR",
+                description = "The certificatesDir of kubeadm, if it is outside /etc/kubernetes.")
+        private @Nullable String certificatesDir;
+
         @Override
         TemplateValues read(SetupReader reader, SetupProblems problems) {
             if (isForEveryMachine()) {
-                return reader.ofKubeadm(machine).with("image", reader.image(image));
+                return reader.withCertificatesDir(reader.ofKubeadm(machine), certificatesDir).with("image", reader.image(image));
+            }
+            if (certificatesDir != null) {
+                problems.add("--certificates-dir", "has no effect with --node-ip: you then provide the certificates");
             }
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(

@@ -112,6 +112,15 @@ final class SetupReader {
                 ""));
     }
 
+    /** Adds kubeadm's {@code certificatesDir}, unless the Pod sees it anyway. */
+    TemplateValues withCertificatesDir(TemplateValues values, @Nullable String option) {
+        String directory = directory("--certificates-dir", option, "/etc/kubernetes/pki");
+        if (isWithin(values.get("data-dir"), directory) || isWithin(directory, values.get("data-dir"))) {
+            problems.add("--certificates-dir", directory + " must be apart from the data directory, which the agent can read");
+        }
+        return isWithin(directory, "/etc/kubernetes") ? values : values.with("certificates-dir", directory);
+    }
+
     /** The image, or this release's. */
     String image(ManifestOptions.OfImage option) {
         String image = option.image == null ? "ghcr.io/quorum-vip/quorum-vip:" + AgentVersion.text() : option.image;

@@ -1,4 +1,4 @@
-# Founds or joins the cluster, and removes the members of deleted Nodes. Serving and failover do not need it.
+# Founds or joins the cluster, removes the members of deleted Nodes, and renews credentials. Serving and failover do not need it.
 - name: membership
   image: ${image}
   imagePullPolicy: IfNotPresent
@@ -16,5 +16,6 @@
     limits: {memory: 256Mi}
   volumeMounts:
     - {name: data, mountPath: ${data-dir}}
-    - {name: config, mountPath: ${config-dir}, readOnly: true}
-    - {name: kubeconfig, mountPath: /etc/kubernetes/controller-manager.conf, readOnly: true}
+    - {name: config, mountPath: ${config-dir}}
+    - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
+    - {name: certificates, mountPath: ${certificates-dir}, readOnly: true}

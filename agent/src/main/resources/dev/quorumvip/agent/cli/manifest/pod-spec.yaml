@@ -92,8 +92,7 @@ volumes:
     ${all}configMap: {name: quorum-vip-control-plane}
   ${kubeadm}- name: kubernetes
   ${kubeadm}  hostPath: {path: /etc/kubernetes, type: Directory}
-  ${kubeadm}- name: kubeconfig
-  ${kubeadm}  hostPath: {path: /etc/kubernetes/controller-manager.conf, type: File}
+  - {name: certificates, hostPath: {path: ${certificates-dir}, type: Directory}}
   ${all}- name: cluster-secret
   ${all}  secret: {secretName: quorum-vip-control-plane-secret, defaultMode: 288, items: [{key: secret, path: secret}]}
   - name: tmp

@@ -22,3 +22,4 @@
     - {name: data, mountPath: ${data-dir}}
     - {name: config, mountPath: ${config-dir}}
     - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
+    - {name: certificates, mountPath: ${certificates-dir}, readOnly: true}
