@@ -1,6 +1,5 @@
 package dev.quorumvip.operator;
 
-import java.time.Duration;
 import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.operator.agents.AgentConnections;
 import dev.quorumvip.operator.controlplane.AgentData;
@@ -16,6 +15,7 @@ import dev.quorumvip.tls.TlsRole;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -102,8 +102,14 @@ abstract class StaticPodCommand implements Callable<Integer> {
                             new TlsIdentity.Listener() {});
                     AgentConnections agents =
                             new AgentConnections(OperatorProcess.AGENT_CALL, Optional.of(ClientTls.of(identity)));
-                    MembershipContainer container = new MembershipContainer(kubeadm, run, data, agents,
-                            endpoint -> LocalApiServer.at(endpoint, kubeadm.kubeconfig()), Duration.ofSeconds(stageSeconds), System::nanoTime)) {
+                    MembershipContainer container = new MembershipContainer(
+                            kubeadm,
+                            run,
+                            data,
+                            agents,
+                            endpoint -> LocalApiServer.at(endpoint, kubeadm.kubeconfig()),
+                            Duration.ofSeconds(stageSeconds),
+                            System::nanoTime)) {
                 while (true) {
                     Thread.sleep(container.step());
                     identity.look();

@@ -76,11 +76,12 @@ class ManifestCommandTest {
 
     @Test
     void theAgentSeesNoneOfKubeadmsFiles() throws Exception {
-        JsonNode pod =
-                YAML.readTree(of("static-pod", List.of("--vip=192.0.2.5/24", "--certificates-dir=/srv/pki")).out());
+        JsonNode pod = YAML.readTree(of("static-pod", List.of("--vip=192.0.2.5/24", "--certificates-dir=/srv/pki"))
+                .out());
 
         assertThat(pod.at("/spec/volumes").findValuesAsText("path")).contains("/srv/pki");
-        assertThat(pod.at("/spec/initContainers/0").findValuesAsText("mountPath")).contains("/srv/pki");
+        assertThat(pod.at("/spec/initContainers/0").findValuesAsText("mountPath"))
+                .contains("/srv/pki");
         assertThat(pod.at("/spec/containers/0/volumeMounts").findValuesAsText("name"))
                 .containsExactly("data", "config", "tmp");
         assertThat(pod.at("/spec/containers/1/volumeMounts").findValuesAsText("name"))

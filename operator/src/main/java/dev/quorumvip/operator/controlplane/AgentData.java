@@ -55,9 +55,12 @@ public record AgentData(Path path) {
                 : Optional.empty();
     }
 
-    /** The kubelet and the container runtime create a missing directory for root. */
+    /** The kubelet and the container runtime create a missing directory for root. Only root can take it from another user. */
     void giveToAgent() throws IOException {
-        if (Files.getAttribute(path, "unix:uid").equals(0)) {
+        Object owner = Files.getAttribute(path, "unix:uid");
+        if (owner.equals(0)
+                || (!owner.equals(AGENT_USER)
+                        && Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0))) {
             Files.setAttribute(path, "unix:uid", AGENT_USER);
             Files.setAttribute(path, "unix:gid", AGENT_USER);
         }

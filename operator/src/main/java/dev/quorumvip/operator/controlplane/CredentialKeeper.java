@@ -63,10 +63,12 @@ final class CredentialKeeper {
         boolean adopted = published.finalClusterSecret().equals(own.clusterSecret());
         if (!published.servesMachines()) {
             if (!adopted) {
-                throw new IOException("the Secret " + NAMESPACE + "/" + SECRET + " is from an earlier release and another"
-                        + " sa.key. Delete it once all machines have the same key");
+                throw new IOException(
+                        "the Secret " + NAMESPACE + "/" + SECRET + " is from an earlier release and another"
+                                + " sa.key. Delete it once all machines have the same key");
             }
-            Map<String, String> completed = new HashMap<>(ControlPlaneCredentials.of(own).data());
+            Map<String, String> completed =
+                    new HashMap<>(ControlPlaneCredentials.of(own).data());
             completed.putAll(published.data());
             publish(client, secret, new ControlPlaneCredentials(completed));
             return;

@@ -34,8 +34,11 @@ final class InterfaceCorrection {
         for (VipStatus vip : vips) {
             if (isOnDefaultInterface(vip.spec()) && belongsElsewhere(vip.addresses(), subnets, own)) {
                 ObjectNode spec = ((ObjectNode) Json.tree(vip.spec())).put("interfaceBySubnet", true);
-                agent.putVip(vip.name(), Json.mapper().convertValue(spec, VipSpec.class), OptionalLong.of(vip.revision()));
-                LOG.atInfo().addKeyValue("vip", vip.name()).log("set interfaceBySubnet: the subnet is on another interface");
+                agent.putVip(
+                        vip.name(), Json.mapper().convertValue(spec, VipSpec.class), OptionalLong.of(vip.revision()));
+                LOG.atInfo()
+                        .addKeyValue("vip", vip.name())
+                        .log("set interfaceBySubnet: the subnet is on another interface");
             }
         }
         return !vips.isEmpty();

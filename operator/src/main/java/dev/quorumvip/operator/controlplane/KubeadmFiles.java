@@ -71,7 +71,8 @@ public record KubeadmFiles(Path directory) {
         Path beside = named.resolveSibling("sa.key");
         Path key = beside.startsWith(USUAL_DIRECTORY) ? directory.resolve(USUAL_DIRECTORY.relativize(beside)) : beside;
         if (!Files.exists(key)) {
-            throw new IOException("this Pod cannot see " + beside + ": generate its manifest with --certificates-dir " + beside.getParent());
+            throw new IOException("this Pod cannot see " + beside + ": generate its manifest with --certificates-dir "
+                    + beside.getParent());
         }
         return key;
     }

@@ -111,11 +111,15 @@ public final class MembershipContainer implements AutoCloseable {
         if (run.isWritable()) {
             Optional<ControlPlaneTrust> trust = readKey(cluster, problems);
             if (trust.isPresent()) {
-                attempt("the credentials", () -> credentials.keep(open.kubernetes().client(), trust.get()), problems);
+                attempt(
+                        "the credentials",
+                        () -> credentials.keep(open.kubernetes().client(), trust.get()),
+                        problems);
             }
         }
         attempt("the health check's token", () -> token.keep(open.kubernetes().client()), problems);
         Duration delay = open.members().step();
+        open.members().failure().ifPresent(problems::add);
         correctInterface();
         return delay;
     }
@@ -132,7 +136,9 @@ public final class MembershipContainer implements AutoCloseable {
             return Optional.empty();
         }
         if (!stamp.equals(run.stamp())) {
-            if (data.origin().filter(origin -> !origin.cluster().equals(cluster)).isPresent()) {
+            if (data.origin()
+                    .filter(origin -> !origin.cluster().equals(cluster))
+                    .isPresent()) {
                 throw new IOException("this machine is now in another Kubernetes cluster: restart the static Pod");
             }
             run.stamp(stamp);

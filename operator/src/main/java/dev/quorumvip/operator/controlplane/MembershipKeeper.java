@@ -60,6 +60,8 @@ public final class MembershipKeeper {
     /** Since when each member has had no Node, by node ID. */
     private Map<Long, Long> withoutNode = Map.of();
 
+    private Optional<String> failure = Optional.empty();
+
     public MembershipKeeper(
             LocalApiServer kubernetes, AgentSwitchboard agents, RunDirectory run, AgentData data, LongSupplier nanos) {
         this.kubernetes = kubernetes;
@@ -72,9 +74,10 @@ public final class MembershipKeeper {
     /**
      * Takes the next step, and returns the delay until the following one.
      *
-     * @throws IOException if the container must restart in order to mount the directories and the kubeconfig again
+     * @throws IOException if a file cannot be used, or the API server refuses the kubeconfig
      */
     public Duration step() throws IOException {
+        failure = Optional.empty();
         try {
             data.record(new AgentData.Origin(kubernetes.clusterUid(), run.stamp()));
             ClusterStanding own = agents.to(OWN).standing();
@@ -96,11 +99,16 @@ public final class MembershipKeeper {
             if (e.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
                 throw new IOException("the API server refuses the kubeconfig: " + Reason.of(e), e);
             }
-            waiting.because("cannot use this machine's API server: " + Reason.of(e));
+            failure = Optional.of("cannot use this machine's API server: " + Reason.of(e));
         } catch (AgentCallException e) {
-            waiting.because(String.valueOf(e.getMessage()));
+            failure = Optional.of(String.valueOf(e.getMessage()));
         }
         return OUTSIDE;
+    }
+
+    /** Why the last step has failed, if it has. */
+    Optional<String> failure() {
+        return failure;
     }
 
     private void enter(ClusterStanding own) throws AgentCallException, IOException {

@@ -1,7 +1,7 @@
 package dev.quorumvip.operator.controlplane;
 
-import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -34,7 +34,11 @@ public record Preparation(
         String stamp = kubeadm.stamp(trust);
         ForeignData.setAside(data, cluster(apiServer, stamp), wall.instant());
         data.giveToAgent();
-        run.write(config, apiServer, new StoredCredentials(data).credentials().orElseGet(() -> ControlPlaneCredentials.of(trust)), stamp);
+        run.write(
+                config,
+                apiServer,
+                new StoredCredentials(data).credentials().orElseGet(() -> ControlPlaneCredentials.of(trust)),
+                stamp);
         LOG.atInfo().addKeyValue("api_server", apiServer).log("this machine is prepared");
     }
 

@@ -1,8 +1,7 @@
 package dev.quorumvip.operator.controlplane;
 
-import java.util.Optional;
-import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.files.WholeFile;
+import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The files that the init container writes for the other two containers, and for root's commands. */
@@ -27,7 +27,10 @@ public record RunDirectory(Path path) {
      * @param apiServer {@code HOST:PORT} of this machine's API server, whose address the agent uses too
      */
     void write(String config, String apiServer, ControlPlaneCredentials credentials, String stamp) throws IOException {
-        update(path.resolve(CONFIG), "bind-cluster: \"" + host(apiServer) + ":" + CLUSTER_PORT + "\"\n" + config, ROOT_AND_AGENT);
+        update(
+                path.resolve(CONFIG),
+                "bind-cluster: \"" + host(apiServer) + ":" + CLUSTER_PORT + "\"\n" + config,
+                ROOT_AND_AGENT);
         use(credentials);
         update(path.resolve("api-server"), apiServer, ROOT_ONLY);
         stamp(stamp);

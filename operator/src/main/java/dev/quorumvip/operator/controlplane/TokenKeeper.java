@@ -40,7 +40,8 @@ final class TokenKeeper {
         if (nanos.getAsLong() - renewAtNanos < 0 && Files.exists(file) && isAccepted(client, Files.readString(file))) {
             return;
         }
-        ServiceAccountResource account = client.serviceAccounts().inNamespace(NAMESPACE).withName(ACCOUNT);
+        ServiceAccountResource account =
+                client.serviceAccounts().inNamespace(NAMESPACE).withName(ACCOUNT);
         if (account.get() == null) {
             ServiceAccount withoutRoles = new ServiceAccountBuilder()
                     .withNewMetadata()
@@ -68,7 +69,11 @@ final class TokenKeeper {
     /** It is not after the signing key has changed, or the account was deleted. */
     private static boolean isAccepted(KubernetesClient client, String token) {
         return Boolean.TRUE.equals(client.tokenReviews()
-                .create(new TokenReviewBuilder().withNewSpec().withToken(token).endSpec().build())
+                .create(new TokenReviewBuilder()
+                        .withNewSpec()
+                        .withToken(token)
+                        .endSpec()
+                        .build())
                 .getStatus()
                 .getAuthenticated());
     }

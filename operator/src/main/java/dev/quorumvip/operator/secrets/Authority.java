@@ -1,11 +1,8 @@
 package dev.quorumvip.operator.secrets;
 
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import dev.quorumvip.tls.Der;
 import dev.quorumvip.tls.TlsRole;
+import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,6 +12,9 @@ import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,8 @@ final class Authority {
         try {
             X509Certificate first = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.US_ASCII)));
-            return first.getSigAlgName().equals(ED25519.name()) && first.getNotAfter().toInstant().equals(NEVER);
+            return first.getSigAlgName().equals(ED25519.name())
+                    && first.getNotAfter().toInstant().equals(NEVER);
         } catch (CertificateException e) {
             return false;
         }

@@ -54,7 +54,8 @@ public final class SecretKeeper extends Loop {
     static final String AUTHORITIES = "ca.crt";
     private static final String AGENTS_CERTIFICATE = "agent.crt";
     private static final String AGENTS_KEY = "agent.key";
-    private static final List<String> IDENTITIES = List.of(CERTIFICATE, KEY, AUTHORITIES, AGENTS_CERTIFICATE, AGENTS_KEY);
+    private static final List<String> IDENTITIES =
+            List.of(CERTIFICATE, KEY, AUTHORITIES, AGENTS_CERTIFICATE, AGENTS_KEY);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -125,7 +126,8 @@ public final class SecretKeeper extends Loop {
 
     /** Updates the copies of the static Pods' credentials, and returns the operator's. */
     private Map<String, String> followControlPlane(SecretNames.Tls tls, Map<String, String> own) {
-        Optional<Map<String, String>> published = published().filter(data -> new ControlPlaneCredentials(data).servesMachines());
+        Optional<Map<String, String>> published =
+                published().filter(data -> new ControlPlaneCredentials(data).servesMachines());
         if (published.isEmpty()) {
             return own;
         }
@@ -138,7 +140,8 @@ public final class SecretKeeper extends Loop {
 
     private void update(String name, Map<String, String> data) {
         if (!data.equals(known.get(name))) {
-            Secret there = client.secrets().inNamespace(namespace).withName(name).require();
+            Secret there =
+                    client.secrets().inNamespace(namespace).withName(name).require();
             there.setData(encoded(data));
             client.resource(there).update();
             known.put(name, data);
@@ -247,8 +250,7 @@ public final class SecretKeeper extends Loop {
     }
 
     private Map<String, String> identities() {
-        return ofControlPlane(IDENTITIES)
-                .orElseGet(() -> identities(new Authority(wall.instant(), validity)));
+        return ofControlPlane(IDENTITIES).orElseGet(() -> identities(new Authority(wall.instant(), validity)));
     }
 
     /** The content of the operator's Secret. */

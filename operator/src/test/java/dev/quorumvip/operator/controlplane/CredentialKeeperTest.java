@@ -61,7 +61,9 @@ class CredentialKeeperTest {
         }
 
         second.keep();
-        assertThat(published().stage()).as("the second machine's old key starts nothing").isEqualTo(Stage.COMPLETE);
+        assertThat(published().stage())
+                .as("the second machine's old key starts nothing")
+                .isEqualTo(Stage.COMPLETE);
         assertThat(second.run.path().resolve("cluster.secret")).hasContent(NEW.clusterSecret());
         assertThat(second.identity().stillTrusts(leaked)).isFalse();
         assertThat(second.run.forChart()).isEqualTo(published().data());
@@ -90,8 +92,12 @@ class CredentialKeeperTest {
     }
 
     private static void assertTrustEachOther(Machine one, Machine other) throws Exception {
-        assertThat(one.identity().stillTrusts(new X509Certificate[] {other.identity().certificate()})).isTrue();
-        assertThat(other.identity().stillTrusts(new X509Certificate[] {one.identity().certificate()})).isTrue();
+        assertThat(one.identity()
+                        .stillTrusts(new X509Certificate[] {other.identity().certificate()}))
+                .isTrue();
+        assertThat(other.identity()
+                        .stillTrusts(new X509Certificate[] {one.identity().certificate()}))
+                .isTrue();
     }
 
     private void publish(Map<String, String> data) {

@@ -2,7 +2,6 @@ package dev.quorumvip.operator.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.operator.PatientClient;
@@ -12,6 +11,7 @@ import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
 import dev.quorumvip.operator.members.NodeMembershipPlanner;
 import dev.quorumvip.operator.quorum.FakeAgents;
+import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;

@@ -109,7 +109,8 @@ class SecretKeeperTest {
     @Test
     void copiesFollowARotation() throws Exception {
         ControlPlaneCredentials first = ControlPlaneCredentials.of(new ControlPlaneTrust("key"));
-        ControlPlaneCredentials switched = first.announce(ControlPlaneCredentials.of(new ControlPlaneTrust("next"))).advance();
+        ControlPlaneCredentials switched = first.announce(ControlPlaneCredentials.of(new ControlPlaneTrust("next")))
+                .advance();
         publish(first);
         SecretKeeper keeper = keeper();
         TlsFiles own = keeper.files();

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.cli.manifest.StaticPodFiles;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.status.KernelSettings;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -62,7 +64,10 @@ public final class Checks {
                 checks.add(translations::rules);
                 checks.add(translations::flowOffload);
             }
-            checks.add(() -> ProcessChecks.libpcap(ProcessChecks.LIBPCAP));
+            // A static Pod has the library in its image.
+            if (!config.tls().equals(Optional.of(StaticPodFiles.TLS))) {
+                checks.add(() -> ProcessChecks.libpcap(ProcessChecks.LIBPCAP));
+            }
         }
         checks.add(kernel::clocksource);
         checks.add(() -> ProcessChecks.monotonicClock(System::nanoTime));

@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.cli.manifest;
 
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -125,7 +125,8 @@ public final class ManifestCommand implements Runnable {
         @Override
         TemplateValues read(SetupReader reader, SetupProblems problems) {
             if (isForEveryMachine()) {
-                return reader.withCertificatesDir(reader.ofKubeadm(machine), certificatesDir).with("image", reader.image(image));
+                return reader.withCertificatesDir(reader.ofKubeadm(machine), certificatesDir)
+                        .with("image", reader.image(image));
             }
             if (certificatesDir != null) {
                 problems.add("--certificates-dir", "has no effect with --node-ip: you then provide the certificates");

@@ -116,7 +116,9 @@ final class SetupReader {
     TemplateValues withCertificatesDir(TemplateValues values, @Nullable String option) {
         String directory = directory("--certificates-dir", option, "/etc/kubernetes/pki");
         if (isWithin(values.get("data-dir"), directory) || isWithin(directory, values.get("data-dir"))) {
-            problems.add("--certificates-dir", directory + " must be apart from the data directory, which the agent can read");
+            problems.add(
+                    "--certificates-dir",
+                    directory + " must be apart from the data directory, which the agent can read");
         }
         return isWithin(directory, "/etc/kubernetes") ? values : values.with("certificates-dir", directory);
     }
