@@ -89,6 +89,8 @@ public final class Libc {
 
     public static native long read(int fd, byte[] buffer, long length);
 
+    public static native int ioctl(int fd, long request, byte[] argument);
+
     public static native int close(int fd);
 
     public static native int setns(int fd, int namespaceType);

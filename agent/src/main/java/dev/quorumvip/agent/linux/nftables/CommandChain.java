@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.linux.nftables.PacketPath.Route;
 import dev.quorumvip.agent.linux.netlink.Netlink;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter.Content;
@@ -78,12 +79,20 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
         changes.addAll(FenceTable.chain(family, "filter", control, List.of(rule -> {
             Expressions.meta(rule, Nft.NFT_META_IIF);
             Expressions.compare(rule, Nft.NFT_CMP_EQ, Netlink.words(LOOPBACK));
-            GateCommand.Marker marker = GateCommand.marker(family);
-            onlyWith(rule, marker.offset(), marker.value().bytes());
-            onlyWith(rule, GateCommand.SECRET_AT, GateCommand.bytes(secret));
-            Expressions.goTo(rule, COMMANDS);
+            acceptCommand(rule, family);
         })));
+        if (Route.of(family).contains(Route.OUTPUT)) {
+            Gate output = new Gate("control_output", Nft.NF_INET_LOCAL_OUT, Gate.FIRST - 1, 0, 0);
+            changes.addAll(FenceTable.chain(family, "filter", output, List.of(rule -> acceptCommand(rule, family))));
+        }
         return changes;
+    }
+
+    private void acceptCommand(NetlinkWriter rule, PacketFamily family) {
+        GateCommand.Marker marker = GateCommand.marker(family);
+        onlyWith(rule, marker.offset(), marker.value().bytes());
+        onlyWith(rule, GateCommand.SECRET_AT, GateCommand.bytes(secret));
+        Expressions.goTo(rule, COMMANDS);
     }
 
     private List<Content> commands(PacketFamily family) {

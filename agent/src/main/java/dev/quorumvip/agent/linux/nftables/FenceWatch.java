@@ -39,7 +39,10 @@ final class FenceWatch implements AutoCloseable {
     private static final Duration SOON = Duration.ofMillis(20);
 
     /** The tables are compared this often even if no other program seems to have changed the ruleset. */
-    private static final int ROUNDS_PER_COMPARISON = 5;
+    private static final int ROUNDS_PER_COMPARISON = 10;
+
+    /** An address family that has failed is tried this often. An agent also rehearses it, but an elector does not. */
+    private static final int ROUNDS_PER_RECOVERY = 5;
 
     /**
      * A removed VIP's conntrack entries stay for this many rounds. Its connections survive if it returns meanwhile. Otherwise
@@ -194,6 +197,9 @@ final class FenceWatch implements AutoCloseable {
             fence.repair(kernel, ruleset);
             othersCommits = commits;
         }
+        if (number % ROUNDS_PER_RECOVERY == 0) {
+            fence.recoverIfIdle();
+        }
         try {
             follow();
         } finally {
@@ -201,14 +207,12 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
-    /** Probes first, so that the node refuses VIPs while the repair waits for another program's transaction. */
+    /** Checks first, so that the node refuses VIPs while the repair waits for another program's transaction. */
     private void rearm() throws NetlinkException {
-        var unused = fence.probe();
+        fence.checkHandles();
         trackingChainsChecked = false;
         fence.repair(kernel, ruleset);
-        if (!fence.probe()) {
-            throw fence.ignored();
-        }
+        fence.recover();
     }
 
     private void follow() throws NetlinkException {

@@ -32,7 +32,7 @@ final class GateControl {
     private static final long ROUNDING_MILLIS = 2 * FenceTable.TICK.toMillis();
 
     /** Limits the number of attempts if the process is paused during each one. */
-    private static final int MOST_PROBES = 12;
+    private static final int MOST_PROBES = 4;
 
     enum Result {
         DONE,
@@ -53,15 +53,33 @@ final class GateControl {
         this.clock = clock;
     }
 
-    /** Whether the family's rules execute commands. A permit that may have expired during a pause is inconclusive. */
+    /** Whether the family's rules execute commands. Tries the current route, and then looks for one that works. */
     boolean obeys(PacketFamily family) throws NetlinkException {
+        return answers(family) || answers(family) || findRoute(family);
+    }
+
+    /** Tries each route once, and keeps the first that works. */
+    boolean findRoute(PacketFamily family) throws NetlinkException {
+        for (PacketPath.Route route : PacketPath.Route.of(family)) {
+            kernel.use(family, route);
+            if (answers(family)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Adds a permit. One that may have expired during a pause is inconclusive, and is repeated. */
+    private boolean answers(PacketFamily family) throws NetlinkException {
         int millis = CommandChain.PERMITS.getLast();
-        for (int attempt = 0, missed = 0; attempt < MOST_PROBES && missed < CommandChain.PERMITS.size(); attempt++) {
+        for (int attempt = 0; attempt < MOST_PROBES; attempt++) {
             long start = clock.nanos();
             if (permit(family, millis) != null) {
                 return true;
             }
-            missed += Duration.ofNanos(clock.nanos() - start).toMillis() < millis ? 1 : 0;
+            if (Duration.ofNanos(clock.nanos() - start).toMillis() < millis) {
+                break;
+            }
         }
         return false;
     }

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import java.util.EnumMap;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.linux.netlink.Netlink;
@@ -18,8 +20,8 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends commands through a packet socket on the loopback interface, which is the only way from a process into a hook of the
- * {@code arp} family. Reads the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in
+ * Sends commands as packets. The loopback interface is the only way from a process into a hook of the {@code arp} family. Reads
+ * the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in
  * {@code net/netfilter/nf_tables_api.c}). Not thread-safe.
  */
 final class LoopbackPath implements PacketPath {
@@ -28,45 +30,41 @@ final class LoopbackPath implements PacketPath {
     private static final String WHAT = "read the nftables table";
 
     private final NetlinkSocket netlink;
-    private final int packets;
+    private final CommandSockets sockets;
+    private final Map<PacketFamily, Route> routes = new EnumMap<>(PacketFamily.class);
     private final String table;
     private int sequence;
-    private boolean closed;
 
-    private LoopbackPath(NetlinkSocket netlink, int packets, String table) {
+    private LoopbackPath(NetlinkSocket netlink, CommandSockets sockets, String table) {
         this.netlink = netlink;
-        this.packets = packets;
+        this.sockets = sockets;
         this.table = table;
     }
 
     /** Opens the path in the network namespace of the calling thread. */
     static LoopbackPath open(String table) throws NetlinkException {
         NetlinkSocket netlink = NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT);
-        // With protocol 0, the socket receives nothing.
-        int packets = Libc.socket(Libc.AF_PACKET, Libc.SOCK_DGRAM | Libc.SOCK_CLOEXEC, 0);
-        if (packets < 0) {
-            int errno = Libc.errno();
+        try {
+            return new LoopbackPath(netlink, new CommandSockets(), table);
+        } catch (NetlinkException e) {
             netlink.close();
-            throw new NetlinkException(errno, "open a packet socket");
+            throw e;
         }
-        return new LoopbackPath(netlink, packets, table);
     }
 
-    /** Sends a link-layer broadcast, which the kernel neither forwards nor quotes in ICMP if the rules are missing. */
     @Override
     public void send(GateCommand command) {
-        byte[] packet = command.toBytes();
-        byte[] to = ByteBuffer.allocate(20) // struct sockaddr_ll
-                .putShort(2, (short) command.family().etherType())
-                .order(ByteOrder.nativeOrder())
-                .putShort(0, (short) Libc.AF_PACKET)
-                .putInt(4, CommandChain.LOOPBACK)
-                .put(11, (byte) 6)
-                .putLong(12, -1)
-                .array();
-        if (!closed) {
-            Libc.sendto(packets, packet, packet.length, Libc.MSG_DONTWAIT, to, to.length);
-        }
+        sockets.send(command, routes.getOrDefault(command.family(), Route.LOOPBACK));
+    }
+
+    @Override
+    public void use(PacketFamily family, Route route) {
+        routes.put(family, route);
+    }
+
+    @Override
+    public FenceFault diagnose(PacketFamily family) {
+        return sockets.diagnose(family);
     }
 
     @Override
@@ -103,11 +101,8 @@ final class LoopbackPath implements PacketPath {
 
     @Override
     public void close() {
-        if (!closed) {
-            closed = true;
-            Libc.close(packets);
-            netlink.close();
-        }
+        sockets.close();
+        netlink.close();
     }
 
     private NetlinkWriter request(int type, PacketFamily family) {

@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.status.catalogue.FenceText;
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
@@ -42,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call detects this from
  * the table handles. No gate then opens until the tables have been recreated with closed gates and no lease.
  *
+ * <p>If commands stop reaching the tables of one address family, its lease is no longer extended, and the other family continues.
+ * The failed family's old grants are revoked before it gets a lease again.
+ *
  * <p>A gate guards an address while it is bound here. {@link NatChains} cover the rest of the time, for the addresses in the set
  * {@code fenced}.
  */
@@ -50,12 +56,13 @@ public final class NftFence implements KernelFence {
 
     /** The requirements of {@link #open}, for error messages. */
     public static final String NEEDS =
-            "CAP_NET_ADMIN and CAP_NET_RAW, the interface lo up, and Linux 5.4 or newer with "
+            "CAP_NET_ADMIN and CAP_NET_RAW, the interface lo up and without NOARP, and Linux 5.4 or newer with "
                     + "nft_fib and with nf_tables for arp, ip and ip6";
 
     private final NftTransactions transactions;
     private final PacketPath packets;
     private final GateControl control;
+    private final MonotonicClock clock;
     private final String table;
     private final Set<InetAddress> guarded = ConcurrentHashMap.newKeySet();
 
@@ -65,7 +72,7 @@ public final class NftFence implements KernelFence {
     private final Set<InetAddress> fenced = ConcurrentHashMap.newKeySet();
     private final FenceTable.Content content;
 
-    /** The families in which the lease has been set. A family's first grant sets it. */
+    /** The families in which the lease has been set. A family's first grant sets it, and it is extended until the last one is revoked. */
     private final Set<PacketFamily> leased = EnumSet.noneOf(PacketFamily.class);
 
     private @Nullable FenceWatch watch;
@@ -75,8 +82,13 @@ public final class NftFence implements KernelFence {
     /** The handles of the tables that this process created. Empty from when a loss is detected until the tables are restored. */
     private volatile Map<PacketFamily, Integer> handles = Map.of();
 
-    /** Whether the tables ignored the last {@link #probe}. */
-    private volatile boolean deaf;
+    private final FamilyFailures failures = new FamilyFailures();
+
+    /** Addresses that were granted when their family failed, and that the caller has not shut since. */
+    private final Set<InetAddress> lapsed = new HashSet<>();
+
+    /** Addresses whose gates are removed when their family works again. */
+    private final Set<InetAddress> leftOver = new HashSet<>();
 
     private NftFence(
             NftTransactions transactions,
@@ -90,6 +102,7 @@ public final class NftFence implements KernelFence {
         this.transactions = transactions;
         this.packets = packets;
         this.control = new GateControl(packets, chain, clock);
+        this.clock = clock;
         this.table = table;
     }
 
@@ -100,11 +113,10 @@ public final class NftFence implements KernelFence {
      * @param table a name of letters, digits and underscores, unique to this agent on this machine
      * @param lease the maximum time until a deadline
      * @throws NetlinkException with EPERM if capabilities are missing, EOPNOTSUPP or ENOENT if the kernel lacks a feature, or
-     *     ETIMEDOUT if commands have no effect
+     *     ETIMEDOUT if commands for IPv4 have no effect
      */
     public static NftFence open(String table, Duration lease, MonotonicClock clock) throws NetlinkException {
-        boolean ipv6 = machineUsesIpv6();
-        return connect(table, Optional.empty(), lease, clock).create(ipv6);
+        return connect(table, Optional.empty(), lease, clock).create();
     }
 
     /**
@@ -115,13 +127,12 @@ public final class NftFence implements KernelFence {
      */
     public static NftFence watched(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        boolean ipv6 = machineUsesIpv6();
         Ruleset ruleset = new Ruleset();
         try {
             Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
             NftFence fence = connect(table, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(fence.create(ipv6), table, ruleset, Threads.scheduler("fence"));
+            FenceWatch watch = new FenceWatch(fence.create(), table, ruleset, Threads.scheduler("fence"));
             fence.watch = watch;
             watch.start();
             return fence;
@@ -133,7 +144,7 @@ public final class NftFence implements KernelFence {
 
     static NftFence open(NftTransactions transactions, PacketPath packets, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create(true);
+        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create();
     }
 
     private static NftFence connect(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
@@ -147,21 +158,15 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    private static boolean machineUsesIpv6() throws NetlinkException {
-        return RtnlAddressTable.localAddresses().stream()
-                .anyMatch(ip -> PacketFamily.IPV6.has(ip) && !ip.isLinkLocalAddress() && !ip.isLoopbackAddress());
-    }
-
-    /** @param ipv6 whether to fail if the fence cannot guard IPv6 addresses */
-    private NftFence create(boolean ipv6) throws NetlinkException {
+    /** IPv6 is not tested, because many machines have it disabled and no VIP that needs it. */
+    private NftFence create() throws NetlinkException {
         try {
             removeNetdevTable(transactions);
             replaceTables(transactions);
-            if (!probe()) {
-                throw ignored();
-            }
-            if (ipv6 && !control.obeys(PacketFamily.IPV6)) {
-                throw ignoredForIpv6();
+            for (PacketFamily family : PacketFamily.of(AddressFamily.IPV4)) {
+                if (!control.obeys(family)) {
+                    throw ignored(Optional.of(packets.diagnose(family)));
+                }
             }
             return this;
         } catch (NetlinkException e) {
@@ -192,21 +197,33 @@ public final class NftFence implements KernelFence {
 
     @Override
     public boolean isArmed() {
-        return !handles.isEmpty() && !deaf;
+        return !handles.isEmpty();
+    }
+
+    @Override
+    public Optional<Failure> failure(AddressFamily family) {
+        return failures.isEmpty() ? Optional.empty() : failures.of(family);
     }
 
     @Override
     public synchronized boolean begin(long deadlineNanos) throws NetlinkException {
         leased.clear();
         deadline = deadlineNanos;
-        begun = revoke(List.copyOf(granted)) && isArmed() && control.isInTime(deadlineNanos);
+        boolean closed = revoke(List.copyOf(granted)) || granted.stream().allMatch(this::hasFailed);
+        lapsed.clear();
+        begun = closed && isArmed() && control.isInTime(deadlineNanos);
         return begun;
     }
 
     @Override
     public synchronized boolean extend(long deadlineNanos) throws NetlinkException {
         deadline = deadlineNanos;
-        begun = begun && areOurs(leased) && setLease(Verb.EXTEND, leased);
+        begun = begun && lapsed.isEmpty() && areOurs(leased);
+        for (PacketFamily family : List.copyOf(leased)) {
+            if (begun && leased.contains(family) && !setLease(family, Verb.EXTEND, deadline)) {
+                begun = failures.has(family) && !leased.isEmpty();
+            }
+        }
         return begun;
     }
 
@@ -214,6 +231,11 @@ public final class NftFence implements KernelFence {
     public synchronized boolean guard(Collection<InetAddress> ips) throws NetlinkException {
         if (!isArmed()) {
             return false;
+        }
+        for (PacketFamily family : familiesOf(ips)) {
+            if (!recover(family.addresses())) {
+                throw ignored(ips);
+            }
         }
         guarded.addAll(ips);
         // An assignment may arrive before its definition, so this fences the addresses as well.
@@ -226,10 +248,8 @@ public final class NftFence implements KernelFence {
         }
         if (done) {
             fenced.addAll(covered);
-        } else if (control.obeys(PacketFamily.IPV4)
-                && familiesOf(ips).contains(PacketFamily.IPV6)
-                && !control.obeys(PacketFamily.IPV6)) {
-            throw ignoredForIpv6();
+        } else if (ips.stream().anyMatch(this::hasFailed)) {
+            throw ignored(ips);
         }
         return done;
     }
@@ -238,7 +258,7 @@ public final class NftFence implements KernelFence {
     public synchronized boolean grant(Collection<InetAddress> ips) throws NetlinkException {
         Set<PacketFamily> first = familiesOf(ips);
         first.removeAll(leased);
-        begun = begun && areOurs(first) && setLease(Verb.BEGIN, first);
+        begun = begun && areOurs(first) && beginLease(first, deadline);
         if (begun) {
             leased.addAll(first);
             granted.addAll(ips);
@@ -251,55 +271,137 @@ public final class NftFence implements KernelFence {
     @Override
     public synchronized void shut(Collection<InetAddress> ips) throws NetlinkException {
         if (!revoke(ips)) {
-            throw ignored();
+            throw ignored(ips);
         }
     }
 
     @Override
     public synchronized void remove(Collection<InetAddress> ips) throws NetlinkException {
-        shut(ips);
-        moved(ips);
-        ips.forEach(guarded::remove);
-        if (!change(Verb.UNGUARD, ips)) {
-            throw ignored();
+        var unused = revoke(ips);
+        List<InetAddress> shut =
+                ips.stream().filter(ip -> !granted.contains(ip) || hasFailed(ip)).toList();
+        moved(shut);
+        shut.forEach(guarded::remove);
+        if (!change(Verb.UNGUARD, shut) || shut.size() < ips.size()) {
+            shut.stream().filter(this::hasFailed).forEach(leftOver::add);
+            throw ignored(ips);
         }
     }
 
-    /** If revoking fails, the fence stops extending the lease, and the gates close when it expires. */
+    /** While the family has grants, its lease is left alone: each renewal proves that it can be set. */
+    @Override
+    public synchronized boolean rehearse(AddressFamily family, long deadlineNanos) throws NetlinkException {
+        Set<PacketFamily> families = PacketFamily.of(family);
+        if (!areOurs(families) || !recover(family)) {
+            return false;
+        }
+        List<InetAddress> ip = List.of(family.unused());
+        boolean setsLease = granted.stream().noneMatch(family::has) && control.isInTime(deadlineNanos);
+        boolean opened = change(Verb.GUARD, ip)
+                && (!setsLease || beginLease(families, deadlineNanos))
+                && change(Verb.GRANT, ip);
+        return change(Verb.REVOKE, ip) && change(Verb.UNGUARD, ip) && opened;
+    }
+
+    /**
+     * If revoking fails, the fence stops extending the lease, and the gates close when it expires. If an address family has
+     * failed, only its own lease expires.
+     */
     private boolean revoke(Collection<InetAddress> ips) throws NetlinkException {
         boolean running = begun;
         begun = false;
-        if (!change(Verb.REVOKE, ips.stream().filter(granted::contains).toList())) {
-            return false;
+        boolean done = true;
+        for (AddressFamily family : AddressFamily.values()) {
+            List<InetAddress> some =
+                    ips.stream().filter(family::has).filter(granted::contains).toList();
+            if (some.isEmpty()) {
+                continue;
+            }
+            if (change(Verb.REVOKE, some)) {
+                some.forEach(granted::remove);
+            } else {
+                done = false;
+                running &= failures.of(family).isPresent();
+            }
+            if (granted.stream().noneMatch(family::has)) {
+                leased.removeAll(PacketFamily.of(family));
+            }
         }
-        ips.forEach(granted::remove);
-        begun = running;
-        return true;
+        ips.forEach(lapsed::remove);
+        begun = running && isArmed();
+        return done;
     }
 
-    private boolean setLease(Verb verb, Set<PacketFamily> families) throws NetlinkException {
+    private boolean beginLease(Set<PacketFamily> families, long deadlineNanos) throws NetlinkException {
         for (PacketFamily family : families) {
-            GateControl.Result result = control.setLease(family, verb, deadline);
-            if (result == GateControl.Result.IGNORED) {
-                doubt();
-            }
-            if (result != GateControl.Result.DONE) {
+            // A failed family may still have old grants, which a new lease would open.
+            if (failures.of(family.addresses()).isPresent() || !setLease(family, Verb.BEGIN, deadlineNanos)) {
                 return false;
             }
         }
         return true;
     }
 
+    private boolean setLease(PacketFamily family, Verb verb, long deadlineNanos) throws NetlinkException {
+        GateControl.Result result = control.setLease(family, verb, deadlineNanos);
+        if (result == GateControl.Result.IGNORED && mayRetry(family)) {
+            result = control.setLease(family, verb, deadlineNanos);
+        }
+        return result == GateControl.Result.DONE;
+    }
+
     /** Continues after one family fails, because if only some tables are damaged, the others still contain the grants. */
     private boolean change(Verb verb, Collection<InetAddress> ips) throws NetlinkException {
         boolean done = true;
         for (PacketFamily family : verb == Verb.FENCE ? PacketFamily.IP : PacketFamily.ALL) {
-            done &= control.change(family, verb, FenceTable.keysOf(family, ips));
-        }
-        if (!done) {
-            doubt();
+            List<Key> keys = FenceTable.keysOf(family, ips);
+            done &= keys.isEmpty()
+                    || (!failures.has(family)
+                            && (control.change(family, verb, keys)
+                                    || (mayRetry(family) && control.change(family, verb, keys))));
         }
         return done;
+    }
+
+    /** Finds out why commands had no effect. Returns true if they have now, possibly by another route. */
+    private boolean mayRetry(PacketFamily family) throws NetlinkException {
+        boolean ours = areOurs(EnumSet.of(family));
+        boolean obeys = ours && control.obeys(family);
+        if (ours && !obeys) {
+            if (failures.of(family.addresses()).isEmpty()) {
+                granted.stream().filter(family::has).forEach(lapsed::add);
+            }
+            failures.failed(family, packets.diagnose(family), clock.nanos());
+            leased.removeAll(PacketFamily.of(family.addresses()));
+        }
+        doubt();
+        return obeys;
+    }
+
+    /** Returns whether the family works. One that had failed is tried again, and starts without grants. */
+    private boolean recover(AddressFamily addresses) throws NetlinkException {
+        if (failures.of(addresses).isEmpty()) {
+            return true;
+        }
+        List<InetAddress> grants = List.copyOf(granted);
+        List<InetAddress> gates =
+                leftOver.stream().filter(ip -> !guarded.contains(ip)).toList();
+        for (PacketFamily family : PacketFamily.of(addresses)) {
+            if (!control.findRoute(family)
+                    || !control.change(family, Verb.REVOKE, FenceTable.keysOf(family, grants))
+                    || !control.change(family, Verb.UNGUARD, FenceTable.keysOf(family, gates))) {
+                failures.failed(family, packets.diagnose(family), clock.nanos());
+                return false;
+            }
+        }
+        granted.removeIf(addresses::has);
+        leftOver.removeIf(addresses::has);
+        failures.recovered(addresses);
+        return true;
+    }
+
+    private boolean hasFailed(InetAddress ip) {
+        return failure(AddressFamily.of(ip)).isPresent();
     }
 
     private static Set<PacketFamily> familiesOf(Collection<InetAddress> ips) {
@@ -334,19 +436,20 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    NetlinkException ignored() {
-        return ignored("the interface lo is up, and that no filter drops packets on it");
+    private NetlinkException ignored(Collection<InetAddress> ips) {
+        return ignored(ips.stream()
+                .flatMap(ip -> failure(AddressFamily.of(ip)).stream())
+                .map(Failure::cause)
+                .findFirst());
     }
 
-    private NetlinkException ignoredForIpv6() {
-        return ignored("the sysctl net.ipv6.conf.lo.disable_ipv6 is 0, and that no filter drops IPv6 packets on lo");
-    }
-
-    private NetlinkException ignored(String advice) {
+    private NetlinkException ignored(Optional<FenceFault> fault) {
         return new NetlinkException(
                 Errno.ETIMEDOUT,
                 "control the nftables table " + table,
-                "the agent's commands have no effect. Check that " + advice);
+                "the agent's commands have no effect"
+                        + fault.map(known -> ", because " + FenceText.cause(known) + ". To fix this, " + FenceText.remedy(known))
+                                .orElse(""));
     }
 
     private void moved(Collection<InetAddress> ips) {
@@ -402,12 +505,23 @@ public final class NftFence implements KernelFence {
         return guarded.contains(ip);
     }
 
-    /** Tests whether commands take effect. Skips IPv6, because a machine may have it disabled. */
-    synchronized boolean probe() throws NetlinkException {
-        deaf = !areOurs(EnumSet.allOf(PacketFamily.class))
-                || !control.obeys(PacketFamily.ARP)
-                || !control.obeys(PacketFamily.IPV4);
-        return !deaf;
+    /** Disarms the fence if its tables were deleted or replaced. */
+    synchronized void checkHandles() throws NetlinkException {
+        var unused = areOurs(EnumSet.allOf(PacketFamily.class));
+    }
+
+    /** Tries the address families that have failed. */
+    synchronized void recover() throws NetlinkException {
+        for (AddressFamily family : AddressFamily.values()) {
+            var unused = isArmed() && recover(family);
+        }
+    }
+
+    /** The same, unless that could delay the extension of a lease. */
+    synchronized void recoverIfIdle() throws NetlinkException {
+        if (leased.isEmpty()) {
+            recover();
+        }
     }
 
     /** @param deleted the addresses of deleted VIPs, which stay fenced if they were guarded in the meantime */
@@ -472,6 +586,9 @@ public final class NftFence implements KernelFence {
     private boolean correctGates(Ruleset ruleset) throws NetlinkException {
         boolean corrected = false;
         for (PacketFamily family : PacketFamily.ALL) {
+            if (failures.of(family.addresses()).isPresent()) {
+                continue;
+            }
             corrected |= correct(ruleset, family, Verb.GUARD, Verb.UNGUARD, guarded);
             corrected |= correct(ruleset, family, Verb.GRANT, Verb.REVOKE, granted);
         }
@@ -485,6 +602,7 @@ public final class NftFence implements KernelFence {
         Set<InetAddress> all = new HashSet<>(listed);
         wanted.stream().filter(family::has).forEach(all::add);
         all.removeIf(ip -> listed.contains(ip) && wanted.contains(ip));
+        all.remove(family.addresses().unused());
         boolean corrected = false;
         for (InetAddress ip : all) {
             synchronized (this) {
@@ -519,6 +637,7 @@ public final class NftFence implements KernelFence {
                 created.put(family, packets.handle(family));
             }
             granted.clear();
+            leased.clear();
             handles = created.containsValue(0) ? Map.of() : created;
         }
     }

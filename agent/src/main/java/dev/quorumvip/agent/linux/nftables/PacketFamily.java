@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import java.util.Set;
+import java.util.EnumSet;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -66,6 +69,15 @@ enum PacketFamily {
         this.addressLength = addressLength;
         this.addressType = addressType;
         this.gates = gates;
+    }
+
+    /** The families whose packets can have such addresses. */
+    static Set<PacketFamily> of(AddressFamily addresses) {
+        return addresses == AddressFamily.IPV4 ? EnumSet.of(ARP, IPV4) : EnumSet.of(IPV6);
+    }
+
+    AddressFamily addresses() {
+        return this == IPV6 ? AddressFamily.IPV6 : AddressFamily.IPV4;
     }
 
     /** Whether its packets can have this address. */

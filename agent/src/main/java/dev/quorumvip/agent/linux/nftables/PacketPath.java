@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,24 @@ interface PacketPath extends AutoCloseable {
 
     /** Sends a command. The kernel usually executes it before this returns, but may do so later, out of order, or never. */
     void send(GateCommand command);
+
+    /** The ways in which a command can reach the rules. */
+    enum Route {
+        LOOPBACK,
+        /** The output hook, for machines that have IPv6 on some interface but not on {@code lo}. */
+        OUTPUT;
+
+        /** The family's routes, the preferred one first. */
+        static List<Route> of(PacketFamily family) {
+            return family == PacketFamily.IPV6 ? List.of(LOOPBACK, OUTPUT) : List.of(LOOPBACK);
+        }
+    }
+
+    /** Sends the family's commands by this route from now on. The initial route is {@link Route#LOOPBACK}. */
+    void use(PacketFamily family, Route route);
+
+    /** The likely reason why the family's latest commands had no effect on any route. */
+    FenceFault diagnose(PacketFamily family);
 
     /**
      * Looks up elements.

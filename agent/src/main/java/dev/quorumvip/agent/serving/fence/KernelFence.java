@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.serving.fence;
 
+import java.util.Optional;
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -26,6 +29,8 @@ import java.util.Set;
  * <p>A grant has no deadline of its own. It is valid only under the lease that is current when the kernel receives it, not under
  * later ones: a new lease starts without any grants.
  *
+ * <p>The gates of one address family can {@linkplain #failure fail} while those of the other keep working.
+ *
  * <p>A deadline is a reading of the agent's clock, and must not be before the previous one. Even if the process is suspended
  * during a call, the lease never runs past its deadline. All methods throw {@link IOException} when the kernel refuses or does
  * not answer. Only {@link #close} waits for a lock that another program can hold. Not thread-safe.
@@ -43,7 +48,8 @@ public interface KernelFence extends AutoCloseable {
      * Extends the current lease to a later deadline. Never begins a new one.
      *
      * @return false if the lease has expired, was removed by another program, or cannot be extended in time. In that case, call
-     *     {@link #begin} and grant again
+     *     {@link #begin} and grant again. If only one family has {@linkplain #failure failed}, the result is true, but the next
+     *     one is false unless that family's gates were shut in between
      */
     boolean extend(long deadlineNanos) throws IOException;
 
@@ -55,10 +61,30 @@ public interface KernelFence extends AutoCloseable {
         return true;
     }
 
+    /** @param sinceNanos when the failure was detected. All gates of the family are closed one lease later */
+    record Failure(FenceFault cause, long sinceNanos) {}
+
+    /** Why the family's gates can be neither opened nor kept open; empty unless a call has detected that. Never blocks. */
+    default Optional<Failure> failure(AddressFamily family) {
+        return Optional.empty();
+    }
+
+    /**
+     * Opens and closes a gate for the family's {@linkplain AddressFamily#unused unused address}. No other gate is affected. Success
+     * ends the family's {@link #failure}.
+     *
+     * @param deadlineNanos the deadline of the node's current lease
+     * @return false if a step had no effect
+     */
+    default boolean rehearse(AddressFamily family, long deadlineNanos) throws IOException {
+        return true;
+    }
+
     /**
      * Creates a closed gate for each address. Addresses that are already granted stay granted.
      *
      * @return false if gates may be missing, because the fence is damaged. The addresses must not be bound in that case
+     * @throws IOException also if the family of an address has {@linkplain #failure failed}
      */
     boolean guard(Collection<InetAddress> ips) throws IOException;
 

@@ -341,7 +341,11 @@ public final class AddressKeeper {
             return;
         }
         try {
-            if (!gates.extend(lease)) {
+            // Before the extension, so that the failure of one address family does not end the other's lease.
+            var unused = binder.letGoUnfenceable();
+            boolean extended = gates.extend(lease);
+            unused = binder.letGoUnfenceable();
+            if (!extended) {
                 binder.letGoUnlessStaying(holdings.all(), "the kernel fence had closed");
                 routes.keep(holdings.list());
                 if (!holdings.isEmpty()) {

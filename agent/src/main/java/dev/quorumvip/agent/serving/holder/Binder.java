@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
+import java.util.Optional;
+import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
@@ -78,7 +80,7 @@ record Binder(
         if (!mayBind(lease)) {
             return false;
         }
-        List<Binding> all = vips.stream()
+        List<Binding> all = fenceable(vips).stream()
                 .filter(vip -> !unfinished.isAbandoned(vip.vip().grant()))
                 .map(vip -> new Binding(vip, isRouted(vip, false)))
                 .toList();
@@ -111,6 +113,36 @@ record Binder(
     }
 
     /**
+     * Omits the VIPs whose address family has no working gates. They are released once the failure has lasted for a lease: by then
+     * their gates have closed, and a fence that another program damaged is usually restored.
+     */
+    private List<HeldVip> fenceable(List<HeldVip> vips) {
+        if (!gates.anyFailure()) {
+            return vips;
+        }
+        List<HeldVip> fenceable = new ArrayList<>();
+        for (HeldVip vip : vips) {
+            Optional<KernelFence.Failure> failure = gates.failure(vip);
+            if (failure.isEmpty()) {
+                fenceable.add(vip);
+            } else if (clock.nanos() - failure.get().sinceNanos() >= plan.promise().toNanos()) {
+                listener.cannotHold(vip.vip(), TransitionReason.BIND_FAILED);
+            }
+        }
+        return fenceable;
+    }
+
+    /** Removes the VIPs whose address family has no working gates, and returns whether there were any. */
+    boolean letGoUnfenceable() {
+        if (!gates.anyFailure()) {
+            return false;
+        }
+        List<Binding> failed = holdings.those(held -> gates.failure(held).isPresent());
+        letGo(failed, "the kernel fence does not work for the VIP's address family");
+        return !failed.isEmpty();
+    }
+
+    /**
      * Changes a held VIP to {@code next}, which has no new address, and removes those that it lacks. The others are not
      * touched.
      */
@@ -136,6 +168,10 @@ record Binder(
         }
         Binding after = new Binding(next, before.routed());
         List<AddressOnLink> added = without(after, before);
+        if (gates.failure(next).isPresent()) {
+            listener.cannotAdd(next.vip(), ips(added));
+            return true;
+        }
         Map<AddressOnLink, IOException> refused = new HashMap<>();
         try {
             if (!gates.open(ips(added), lease)) {
@@ -238,6 +274,10 @@ record Binder(
             }
             return open;
         } catch (IOException e) {
+            if (letGoUnfenceable()) {
+                List<Binding> others = all.stream().filter(holdings::has).toList();
+                return others.isEmpty() || openGates(others, lease);
+            }
             LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot unblock the VIP in the kernel fence");
             giveBack(all, "the kernel fence could not be set to allow the VIP's traffic");
             return true;
@@ -398,7 +438,7 @@ record Binder(
                 LOG.atError()
                         .addKeyValue("vip", holding.what().vip().vip())
                         .addKeyValue("interface", holding.what().interfaces())
-                        .setCause(why)
+                        .addKeyValue("reason", why.getMessage())
                         .log(anew ? "cannot bind the address" : "cannot extend the address's lifetime");
             }
         }
@@ -468,7 +508,7 @@ record Binder(
             // The gates close by themselves with the lease. The addresses are removed now.
             LOG.atWarn()
                     .addKeyValue("vip", names(of))
-                    .setCause(e)
+                    .addKeyValue("reason", e.getMessage())
                     .log("cannot block the VIP in the kernel fence: removing its addresses anyway");
         }
     }
@@ -503,7 +543,7 @@ record Binder(
             gates.remove(holdings.unused(ips));
         } catch (IOException e) {
             // A closed gate for an address that does not exist does no harm, and is used again when the VIP returns.
-            LOG.atWarn().addKeyValue("vip", names(off)).setCause(e).log("cannot remove the kernel fence");
+            LOG.atWarn().addKeyValue("vip", names(off)).addKeyValue("reason", e.getMessage()).log("cannot remove the kernel fence");
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.serving.holder;
 
+import java.util.Optional;
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.serving.fence.KernelFence;
@@ -39,6 +42,19 @@ final class Gates {
     /** Whether gates can be opened now. */
     boolean armed() {
         return fence.isArmed();
+    }
+
+    /** Whether the gates of any address family have failed. */
+    boolean anyFailure() {
+        return fence.failure(AddressFamily.IPV4).isPresent()
+                || fence.failure(AddressFamily.IPV6).isPresent();
+    }
+
+    /** The failure of an address family that this VIP needs. */
+    Optional<KernelFence.Failure> failure(HeldVip vip) {
+        return vip.ips().stream()
+                .flatMap(ip -> fence.failure(AddressFamily.of(ip)).stream())
+                .findFirst();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
@@ -146,12 +148,12 @@ class FenceWatchTest {
     }
 
     @Test
-    void isNotArmedWhileCommandsDoNotArrive() throws Exception {
+    void reportsAFailureOnlyWhileCommandsDoNotArrive() throws Exception {
         net.ipNear("link set lo down");
-        assertThat(fence.guard(List.of(WEB))).isFalse();
-        await(() -> !fence.isArmed());
+        assertThatIOException().isThrownBy(() -> fence.guard(List.of(WEB)));
+        assertThat(fence.failure(AddressFamily.IPV4)).isPresent();
         net.ipNear("link set lo up");
-        await(fence::isArmed);
+        await(() -> fence.failure(AddressFamily.IPV4).isEmpty());
         assertThat(fence.guard(List.of(WEB))).isTrue();
     }
 

@@ -1,5 +1,9 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.status.catalogue.FenceText;
+import dev.quorumvip.agent.serving.fence.KernelFence.Failure;
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -37,6 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What really comes through: the near machine has the addresses and the fence, and the far one tries to reach them. */
 class NftFenceKernelTest {
     private static final String TABLE = "quorumvip_8800";
+    private static final InetAddress FOUR = InetAddress.ofLiteral("192.0.2.10");
+    private static final InetAddress SIX = InetAddress.ofLiteral("2001:db8::10");
     private static final int PORT = 5353;
     private static final Duration LONG = Duration.ofSeconds(60);
 
@@ -387,14 +393,89 @@ class NftFenceKernelTest {
         }
     }
 
+    /** An MTU below 1280 removes IPv6 from an interface. */
+    @ParameterizedTest
+    @CsvSource({
+        "disable_ipv6, false",
+        "disable_ipv6, true",
+        "link set lo mtu 1000, false",
+        "link set lo mtu 1000, true",
+        "address flush dev lo, false",
+        "address flush dev lo, true",
+        "rp_filter, false"
+    })
+    void fencesBothFamiliesDespiteAnUnusualLoopbackInterface(String change, boolean beforeStart) throws Exception {
+        List<InetAddress> ips = List.of(FOUR, SIX);
+        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+        switch (change) {
+            case "disable_ipv6" -> sysctl("ipv6/conf/lo/disable_ipv6", 1);
+            case "rp_filter" -> sysctl("ipv4/conf/all/rp_filter", 1);
+            default -> net.ipNear(change);
+        }
+        if (beforeStart) {
+            useLease(LONG);
+            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+        }
+        try (Ruleset ruleset = net.inNear(Ruleset::new)) {
+            int generation = ruleset.generation();
+            assertThat(fence.extend(in(LONG)) && fence.extend(in(LONG))).isTrue();
+            for (InetAddress ip : ips) {
+                assertThat(fence.rehearse(AddressFamily.of(ip), in(LONG))).isTrue();
+                assertThat(reaches(ip)).isTrue();
+                fence.shut(List.of(ip));
+                assertThat(reaches(ip)).isFalse();
+                assertThat(fence.rehearse(AddressFamily.of(ip), in(LONG))).isTrue();
+                assertThat(reaches(ip)).isFalse();
+            }
+            assertThat(ruleset.generation()).as("no transaction").isEqualTo(generation);
+        }
+    }
+
     @Test
-    void saysWhyItCannotGuardIpv6AndGoesOnWithIpv4() throws Exception {
-        net.inNear(() -> Files.writeString(Path.of("/proc/sys/net/ipv6/conf/lo/disable_ipv6"), "1"));
-        assertThatIOException()
-                .isThrownBy(() -> fence.guard(List.of(InetAddress.ofLiteral("2001:db8::10"))))
-                .withMessageContaining("net.ipv6.conf.lo.disable_ipv6");
-        open(LONG, InetAddress.ofLiteral("192.0.2.10"));
+    void keepsIpv4OpenWhileIpv6IsDisabledAndOpensNoOldGateAfterwards() throws Exception {
+        List<InetAddress> ips = List.of(FOUR, SIX);
+        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+        sysctl("ipv6/conf/all/disable_ipv6", 1);
+
         assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(fence.failure(AddressFamily.IPV6).map(Failure::cause)).contains(FenceFault.IPV6_DISABLED);
+        assertThatIOException().isThrownBy(() -> fence.shut(List.of(SIX))).withMessageContaining("disable_ipv6");
+        assertThat(fence.rehearse(AddressFamily.IPV6, in(LONG))).isFalse();
+        assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(reaches(FOUR)).isTrue();
+
+        sysctl("ipv6/conf/all/disable_ipv6", 0);
+        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
+        net.ipNear("address add 2001:db8::10/128 dev eth0 nodad noprefixroute");
+        assertThat(fence.rehearse(AddressFamily.IPV6, in(LONG))).isTrue();
+        await(() -> reaches(InetAddress.ofLiteral("2001:db8::1")));
+        assertThat(reaches(SIX)).isFalse();
+        assertThat(fence.grant(List.of(SIX))).isTrue();
+        assertThat(reaches(SIX)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"arp off, arp on, LOOPBACK_WITHOUT_ARP", "down, up, LOOPBACK_DOWN", "mtu 40, mtu 65536, FILTERED"})
+    void namesWhatBlocksIpv4AndGoesOnWithIpv6(String setting, String repair, FenceFault fault) throws Exception {
+        open(LONG, SIX);
+        net.ipNear("link set lo " + setting);
+
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LONG))).isFalse();
+        assertThat(fence.failure(AddressFamily.IPV4).map(Failure::cause)).contains(fault);
+        assertThatIOException().isThrownBy(() -> fence.guard(List.of(FOUR))).withMessageContaining(FenceText.cause(fault));
+        assertThatIOException()
+                .isThrownBy(() -> net.inNear(() -> NftFence.open("quorumvip_8801", LONG, System::nanoTime)))
+                .withMessageContaining(FenceText.remedy(fault));
+        assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(fence.failure(AddressFamily.IPV6)).isEmpty();
+
+        net.ipNear("link set lo " + repair);
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LONG))).isTrue();
+        assertThat(fence.failure(AddressFamily.IPV4)).isEmpty();
+    }
+
+    private void sysctl(String name, int value) throws Exception {
+        net.inNear(() -> Files.writeString(Path.of("/proc/sys/net", name), Integer.toString(value)));
     }
 
     /** Tables beside the fence's, whose commands the test writes itself. */

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
@@ -426,6 +428,92 @@ class NftFenceTest {
         assertThat(fence.extend(in(LEASE))).isFalse();
         open(LEASE, DB);
         assertThat(kernel.passes(WEB)).isFalse();
+    }
+
+    @Test
+    void aFamilyThatFailsLosesOnlyItsOwnLease() throws Exception {
+        open(LEASE, WEB, WEB6);
+        kernel.dropCommands(AddressFamily.IPV4, FenceFault.LOOPBACK_WITHOUT_ARP);
+        clock.advance(LEASE.dividedBy(2));
+        assertThat(fence.extend(in(LEASE))).isTrue();
+        assertThatIOException().isThrownBy(() -> fence.shut(List.of(WEB)));
+        clock.advance(LEASE.dividedBy(2));
+        assertThat(fence.extend(in(LEASE))).isTrue();
+        assertThat(kernel.passes(WEB)).isFalse();
+        assertThat(kernel.passes(WEB6)).isTrue();
+
+        assertThatIOException().isThrownBy(() -> fence.remove(List.of(WEB)));
+        kernel.repair();
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LEASE))).isTrue();
+        assertThat(kernel.isGranted(WEB) || kernel.isGuarded(WEB)).isFalse();
+    }
+
+    /** Otherwise a failure that ends before the holder looks would leave a bound address behind a closed gate. */
+    @Test
+    void reportsALapsedGateThatWasNotShut() throws Exception {
+        open(LEASE, WEB, WEB6);
+        kernel.dropCommands(AddressFamily.IPV6, FenceFault.IPV6_DISABLED);
+        assertThat(fence.extend(in(LEASE))).isTrue();
+        kernel.repair();
+        fence.recover();
+        assertThat(fence.failure(AddressFamily.IPV6)).isEmpty();
+        assertThat(fence.extend(in(LEASE))).isFalse();
+    }
+
+    @Test
+    void noLeaseOpensTheOldGrantsOfAFamilyThatHadFailed() throws Exception {
+        InetAddress other = ip("2001:db8::11");
+        open(LEASE, WEB6);
+        fence.guard(List.of(other));
+        kernel.dropCommands(AddressFamily.IPV6, FenceFault.IPV6_DISABLED);
+        clock.advance(LEASE);
+        open(LEASE, WEB);
+        kernel.repair();
+
+        assertThat(fence.grant(List.of(other))).isFalse();
+        assertThat(kernel.passes(WEB6)).isFalse();
+        open(LEASE, other);
+        assertThat(kernel.passes(WEB6)).isFalse();
+    }
+
+    @Test
+    void extendsTheIpv6LeaseByAnotherRouteIfTheLoopbackInterfaceLosesIpv6() throws Exception {
+        open(LEASE, WEB6);
+        kernel.disableIpv6OnLoopback();
+        clock.advance(LEASE.dividedBy(2));
+        assertThat(fence.extend(in(LEASE))).isTrue();
+        clock.advance(LEASE.dividedBy(2));
+        assertThat(kernel.passes(WEB6)).isTrue();
+    }
+
+    @Test
+    void aRehearsalNeitherOpensNorClosesAnotherGate() throws Exception {
+        open(LEASE, WEB);
+        fence.guard(List.of(WEB6));
+        for (AddressFamily family : AddressFamily.values()) {
+            assertThat(fence.rehearse(family, in(LEASE))).isTrue();
+            assertThat(kernel.isGuarded(family.unused()) || kernel.isGranted(family.unused()))
+                    .isFalse();
+        }
+        assertThat(kernel.passes(WEB)).isTrue();
+        assertThat(kernel.passes(WEB6)).isFalse();
+        int before = kernel.commands();
+        assertThat(fence.extend(in(LEASE))).isTrue();
+        assertThat(kernel.commands() - before).as("none for IPv6").isEqualTo(4);
+
+        clock.advance(LEASE);
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LEASE))).isTrue();
+        assertThat(kernel.passes(WEB)).as("a grant of an expired lease").isFalse();
+    }
+
+    @Test
+    void aRehearsalSetsTheLeaseOnAStandby() throws Exception {
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LEASE))).isTrue();
+        assertThat(kernel.leaseRuns()).isTrue();
+        clock.advance(LEASE);
+        kernel.holdBack(command -> command.verb().set().equals(FenceTable.LEASE));
+        kernel.delayCommands(() -> false, () -> clock.advance(Duration.ofMillis(1)));
+        assertThat(fence.rehearse(AddressFamily.IPV4, in(LEASE))).isFalse();
     }
 
     /** As the fence's own thread does, once it gets the lock. */

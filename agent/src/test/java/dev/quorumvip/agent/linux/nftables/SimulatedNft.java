@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import java.util.EnumMap;
+import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.model.MonotonicClock;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -33,6 +36,11 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     private final boolean strict;
     private final List<GateCommand> backlog = new ArrayList<>();
     private final Map<Integer, Integer> handles = new HashMap<>();
+    private final Map<PacketFamily, Route> routes = new EnumMap<>(PacketFamily.class);
+    private final Map<PacketFamily, FenceFault> dropped = new EnumMap<>(PacketFamily.class);
+    private final Map<AddressFamily, Integer> delayInPauses = new EnumMap<>(AddressFamily.class);
+    private boolean ipv6OnLoopback = true;
+    private int pauses;
     private int tablesCreated;
     private int commands;
     private boolean locked = true;
@@ -68,6 +76,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
      * @param process how the process reads the kernel's clock: it may be held up before it goes on
      */
     public NftFence fence(Duration lease, MonotonicClock process) {
+        routes.clear();
         backlog.clear(); // they have the former secret
         return unlocked(() -> NftFence.open(this, this, lease, process));
     }
@@ -103,6 +112,28 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     void delayCommands(BooleanSupplier delays, Runnable pause) {
         this.delays = delays;
         this.pause = pause;
+    }
+
+    /** From now on the commands for this family are lost. With NOARP, only those for ARP are. */
+    public void dropCommands(AddressFamily family, FenceFault cause) {
+        PacketFamily.of(family).stream()
+                .filter(each -> cause != FenceFault.LOOPBACK_WITHOUT_ARP || each == PacketFamily.ARP)
+                .forEach(each -> dropped.put(each, cause));
+    }
+
+    /** From now on the commands for this family wait until the process has paused so often since it sent the last one. */
+    public void slowCommands(AddressFamily family, int pauses) {
+        delayInPauses.put(family, pauses);
+    }
+
+    void disableIpv6OnLoopback() {
+        ipv6OnLoopback = false;
+    }
+
+    /** Commands are no longer lost or slow. */
+    public void repair() {
+        dropped.clear();
+        delayInPauses.clear();
     }
 
     /** From now on these commands wait, and the others overtake them. */
@@ -199,9 +230,25 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     public void send(GateCommand command) {
         beforeEach.run();
         commands++;
-        backlog.add(command);
+        pauses = 0;
+        Route route = routes.getOrDefault(command.family(), Route.LOOPBACK);
+        boolean lost = dropped.containsKey(command.family())
+                || (command.family() == PacketFamily.IPV6 && route == Route.LOOPBACK && !ipv6OnLoopback);
+        if (!lost) {
+            backlog.add(command);
+        }
         work();
         afterEach.run();
+    }
+
+    @Override
+    public void use(PacketFamily family, Route route) {
+        routes.put(family, route);
+    }
+
+    @Override
+    public FenceFault diagnose(PacketFamily family) {
+        return dropped.getOrDefault(family, FenceFault.FILTERED);
     }
 
     @Override
@@ -224,6 +271,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
 
     @Override
     public void pause() {
+        pauses++;
         pause.run();
         work();
     }
@@ -231,7 +279,8 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     /** Carries out the commands that are not delayed any longer. */
     void work() {
         for (int i = backlog.size() - 1; i >= 0; i--) {
-            if (!delays.getAsBoolean() && !heldBack.test(backlog.get(i))) {
+            boolean due = pauses >= delayInPauses.getOrDefault(backlog.get(i).family().addresses(), 0);
+            if (due && !delays.getAsBoolean() && !heldBack.test(backlog.get(i))) {
                 carryOut(backlog.remove(i));
             }
         }

@@ -1,0 +1,11 @@
+package dev.quorumvip.agent.model.finding;
+
+/** Why the agent's commands do not reach the kernel fence. */
+public enum FenceFault {
+    LOOPBACK_DOWN,
+    LOOPBACK_WITHOUT_ARP,
+    /** No interface has IPv6. */
+    IPV6_DISABLED,
+    /** No flag or sysctl explains it. */
+    FILTERED
+}
