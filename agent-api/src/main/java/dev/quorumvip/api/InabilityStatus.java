@@ -11,6 +11,7 @@ package dev.quorumvip.api;
  *     program. PROVIDER_FAILING: the node's provider program keeps failing, so the node is a last resort. SUBNET_ELSEWHERE:
  *     the VIP follows another VIP in the same /64, which the node does not hold. ADVERTISE_FAILED: the node recently failed
  *     to advertise the VIP. BIND_FAILED: the node recently failed to add the VIP to its interface, and the VIP is
- *     unassigned.
+ *     unassigned. FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE: a rehearsal has shown that the node cannot open a gate in its
+ *     kernel fence, bind the address, or send frames. A node that only cannot send frames is a last resort.
  */
 public record InabilityStatus(String node, String reason) {}

@@ -23,6 +23,9 @@ public enum Obstacle {
     PROVIDER_FAILING(Effect.LAST_RESORT, "has a failing provider program, or the provider's API is down"),
     SUBNET_ELSEWHERE(
             Effect.EXCLUDES, "lacks another virtual IP of the same /64, which the provider attaches as a whole"),
+    FENCE_FAILING(Effect.EXCLUDES, "cannot control its kernel fence for the address"),
+    CANNOT_BIND(Effect.EXCLUDES, "cannot bind the address"),
+    CANNOT_ANNOUNCE(Effect.LAST_RESORT, "cannot send announcements"),
     /** Another member got answers on the segment, and this one did not. */
     CUT_OFF(Effect.LAST_RESORT, "cannot reach any other machine on the network segment"),
     BIND_FAILED(Effect.EXCLUDES, "could not bind the address"),

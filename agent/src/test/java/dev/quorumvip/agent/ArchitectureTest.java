@@ -126,6 +126,7 @@ class ArchitectureTest {
             "ClientConnections",
             "CpuStarvation",
             "FenceOutage",
+            "Rehearsal",
             "HeldGauges",
             "HolderParts",
             "LeaseLog",

@@ -76,6 +76,8 @@ public final class Libc {
 
     public static native int setsockopt(int fd, int level, int option, byte[] value, int valueLength);
 
+    public static native long send(int fd, byte[] message, long length, int flags);
+
     public static native long sendto(int fd, byte[] message, long length, int flags, byte[] address, int addressLength);
 
     public static native long recvfrom(

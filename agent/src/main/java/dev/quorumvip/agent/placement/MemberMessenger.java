@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
@@ -94,7 +95,22 @@ public final class MemberMessenger {
                 ReportKind.ABILITIES,
                 sequence,
                 voter -> true,
-                open -> MessagePages.abilities(clusterId, open, sequence, upTo, inabilities));
+                open -> MessagePages.abilities(clusterId, open, sequence, upTo, readable(inabilities)));
+    }
+
+    /** Older voters ignore a report with a reason that they do not know. */
+    private List<Inability> readable(List<Inability> inabilities) {
+        if (level.get().covers(FeatureLevel.FIFTH)) {
+            return inabilities;
+        }
+        return inabilities.stream()
+                .filter(inability -> inability.reason() != InabilityReason.CANNOT_ANNOUNCE)
+                .map(inability -> switch (inability.reason()) {
+                    case FENCE_FAILING, CANNOT_BIND ->
+                        new Inability(inability.definition(), InabilityReason.NO_INTERFACE);
+                    default -> inability;
+                })
+                .toList();
     }
 
     /** Says something about this node's session, if it has one. */

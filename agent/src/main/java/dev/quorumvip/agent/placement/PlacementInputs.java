@@ -74,6 +74,9 @@ final class PlacementInputs {
             case NO_PROVIDER -> Optional.of(Obstacle.NO_PROVIDER);
             case PROVIDER_FAILING -> Optional.of(Obstacle.PROVIDER_FAILING);
             case SUBNET_ELSEWHERE -> Optional.of(Obstacle.SUBNET_ELSEWHERE);
+            case FENCE_FAILING -> Optional.of(Obstacle.FENCE_FAILING);
+            case CANNOT_BIND -> Optional.of(Obstacle.CANNOT_BIND);
+            case CANNOT_ANNOUNCE -> Optional.of(Obstacle.CANNOT_ANNOUNCE);
             case LOWERED -> Optional.empty();
         };
     }
@@ -114,12 +117,10 @@ final class PlacementInputs {
 
         @Override
         public Optional<Obstacle> reported(NodeId node, Vip vip) {
-            if (!vip.definition().needsEligibility()) {
-                return Optional.empty();
-            }
             Optional<AbilityReport> report = table.abilities(node, now).filter(known -> known.covers(vip.number()));
             return report.isEmpty()
                     ? Optional.of(Obstacle.UNREPORTED)
+                            .filter(any -> vip.definition().needsEligibility())
                     : report.get().inability(vip.number()).flatMap(PlacementInputs::obstacle);
         }
 

@@ -429,7 +429,7 @@ public final class PlacementPlanner {
     }
 
     private boolean isDoubtful(NodeId node, Vip vip) {
-        return reports(node, vip, Obstacle.PROVIDER_FAILING);
+        return reports(node, vip, Obstacle.PROVIDER_FAILING) || reports(node, vip, Obstacle.CANNOT_ANNOUNCE);
     }
 
     /** Whether the definition allows this holder. If not, the holder must release the VIP even if no other node can hold it. */

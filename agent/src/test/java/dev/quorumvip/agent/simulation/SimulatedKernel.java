@@ -4,12 +4,14 @@ import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.linux.nftables.SimulatedNft;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -34,6 +36,11 @@ final class SimulatedKernel implements AddressTable {
     private final SimulatedMachine machine;
     private final SingleHolderSimulation world;
     private final SimulatedNft gates;
+    final KernelFaults faults;
+
+    /** Whether the interface has a MAC address even if the segment is not separate. */
+    boolean hasMac;
+
     private boolean carrier = true;
     private long lockedUntil;
     private Runnable beforeBind = () -> {};
@@ -43,6 +50,7 @@ final class SimulatedKernel implements AddressTable {
         this.world = world;
         this.gates = new SimulatedNft(
                 machine::kernelClock, this::entered, this::left, world.sabotage != Sabotage.LATE_TRANSACTIONS_COUNT);
+        this.faults = new KernelFaults(machine, gates);
     }
 
     /**
@@ -132,8 +140,9 @@ final class SimulatedKernel implements AddressTable {
     }
 
     Link link() {
-        MacAddress mac =
-                world.segment.isSeparate() ? new MacAddress(0x02_00_00_00_01_00L + machine.number) : MacAddress.ZERO;
+        MacAddress mac = world.segment.isSeparate() || hasMac
+                ? new MacAddress(0x02_00_00_00_01_00L + machine.number)
+                : MacAddress.ZERO;
         return new Link(INDEX, INTERFACE, mac, true, carrier);
     }
 
@@ -142,9 +151,11 @@ final class SimulatedKernel implements AddressTable {
     }
 
     @Override
-    public void bind(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime) {
+    public void bind(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime) throws IOException {
         beforeBind.run();
+        faults.beforeAddressCall();
         machine.awaitKernel();
+        faults.checkBind(AddressFamily.of(ip));
         entered();
         long latest = FencePlan.LATENESS.toNanos() - 1;
         long late = world.chance.below(4) == 0 ? latest : world.chance.random().nextLong(latest);
@@ -160,12 +171,14 @@ final class SimulatedKernel implements AddressTable {
     }
 
     @Override
-    public void extend(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime) {
+    public void extend(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime)
+            throws IOException {
         bind(interfaceIndex, ip, prefixLength, validLifetime);
     }
 
     @Override
     public boolean unbind(int interfaceIndex, InetAddress ip, int prefixLength) {
+        faults.beforeAddressCall();
         machine.awaitKernel();
         entered();
         if (prefixLength < ip.getAddress().length * Byte.SIZE) {
@@ -178,11 +191,21 @@ final class SimulatedKernel implements AddressTable {
         return remove(ip);
     }
 
+    @Override
+    public void rehearse(Link link, AddressFamily family) throws IOException {
+        if (faults.sabotage != KernelSabotage.ADDRESSES_ARE_NOT_REHEARSED) {
+            AddressTable.super.rehearse(link, family);
+            faults.checkBind(family);
+        }
+    }
+
     /** Each is put anew, as after the machine's own address has come back. */
     @Override
-    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) {
+    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
         List<AddressOnLink> there = all.stream().filter(a -> has(a.ip())).toList();
-        there.forEach(a -> bind(a.interfaceIndex(), a.ip(), a.prefixLength(), validLifetime));
+        for (AddressOnLink each : there) {
+            bind(each.interfaceIndex(), each.ip(), each.prefixLength(), validLifetime);
+        }
         return !there.isEmpty();
     }
 

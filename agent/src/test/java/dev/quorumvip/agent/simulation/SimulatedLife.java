@@ -33,6 +33,7 @@ import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.local.ClientConnections;
 import dev.quorumvip.agent.serving.local.Fence;
@@ -103,9 +104,17 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     Assembly assemble(Consensus consensus, SimulatedDisk disk) {
         FramePort frames = new FramePort() {
             @Override
-            public void send(byte[] frame) {
+            public void send(byte[] frame) throws FramePortException {
+                Duration queued = machine.kernel.faults.send(frame);
+                if (KernelFaults.isRehearsal(frame)) {
+                    return;
+                }
                 sent(frame);
-                world.segment.broadcast(machine, frame);
+                if (queued.isZero()) {
+                    world.segment.broadcast(machine, frame);
+                } else {
+                    world.time.after(queued, () -> world.segment.broadcast(machine, frame));
+                }
             }
 
             @Override
@@ -236,7 +245,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         }
         KernelFence gates =
                 world.sabotage == Sabotage.NO_FENCE ? new NoKernelFence() : machine.kernel.fence(machine.fenceClock());
-        return Fence.byKernelFence(gates, timing);
+        return Fence.byKernelFence(machine.kernel.faults.sabotaged(gates), timing);
     }
 
     private static FencePlan asIfNeverSlewed(FencePlan plan) {

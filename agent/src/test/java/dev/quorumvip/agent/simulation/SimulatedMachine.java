@@ -440,6 +440,28 @@ final class SimulatedMachine {
         inTurn = now;
     }
 
+    /** The process makes a call that blocks all its work. It stays paused until its turn is over. */
+    void block(Duration span) {
+        SimulatedLife now = inTurn;
+        if (now == null) {
+            return;
+        }
+        long end = world.time.now() + span.toNanos();
+        paused = true;
+        held = now;
+        inTurn = null;
+        while (life == now && world.time.now() < end) {
+            world.raft.replicate();
+            world.time.pass(SingleHolderSimulation.TICK);
+        }
+        if (life != now) {
+            throw new Killed();
+        }
+        inTurn = now;
+        held = null;
+        world.time.after(Duration.ZERO, () -> resume(now));
+    }
+
     /** Between two instructions of the process. */
     void heldUp(Happening where) {
         SimulatedLife now = inTurn;

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.linux.frames;
 
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
@@ -45,15 +47,13 @@ final class PcapFramePort implements FramePort {
 
     @Override
     public synchronized void send(byte[] frame) throws FramePortException {
-        try {
-            if (closed) {
-                throw closedException();
-            }
-            handle.sendPacket(frame);
-        } catch (PcapNativeException e) {
-            throw new FramePortException(Reason.FAILED, interfaceName, "frame not sent: " + e.getMessage(), e);
-        } catch (NotOpenException e) {
+        if (closed) {
             throw closedException();
+        }
+        // Not pcap_sendpacket: it waits while the interface's queue is stuck, and so would this node's lease and vote.
+        if (Libc.send(socket, frame, frame.length, Libc.MSG_DONTWAIT) < 0) {
+            throw new FramePortException(
+                    Reason.FAILED, interfaceName, "frame not sent: " + Errno.describe(Libc.errno()), null);
         }
     }
 

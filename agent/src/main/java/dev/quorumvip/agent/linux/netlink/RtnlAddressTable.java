@@ -1,14 +1,19 @@
 package dev.quorumvip.agent.linux.netlink;
 
 import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.Link;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +41,9 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private static final int SCOPE_AT = 6; // of rtm_scope and rtm_flags in struct rtmsg
     private static final int FLAGS_AT = 8;
+
+    private static final Path IPV4_SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
+    private static final Path IPV6_SETTINGS = Path.of("/proc/sys/net/ipv6/conf");
 
     private static final Logger LOG = LoggerFactory.getLogger(RtnlAddressTable.class);
 
@@ -158,6 +166,32 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
                 precedence.corrections(AddressMessage.list(channel), Set.copyOf(all), lifetime);
         throwAny(channel.changeAll(corrections, number -> "move a VIP to the end of the address list"));
         return !corrections.isEmpty();
+    }
+
+    /** The kernel removes IPv6 addresses without complaint where it refuses to add them, so this also asks whether it has IPv6. */
+    @Override
+    public void rehearse(Link link, AddressFamily family) throws IOException {
+        AddressTable.super.rehearse(link, family);
+        if (family == AddressFamily.IPV4) {
+            return;
+        }
+        String request = "bind IPv6 addresses on " + link.name();
+        try {
+            // Files.readString begins with a read of one byte, after which a sysctl reports the end of its file.
+            if (!Files.readAllLines(IPV6_SETTINGS.resolve(link.name()).resolve("disable_ipv6"))
+                    .contains("0")) {
+                throw new NetlinkException(
+                        Errno.EACCES,
+                        request,
+                        "net.ipv6.conf." + link.name().replace('.', '/') + ".disable_ipv6 is set");
+            }
+        } catch (NoSuchFileException e) {
+            // A sandbox may hide all sysctls.
+            if (Files.isDirectory(IPV4_SETTINGS)) {
+                throw new NetlinkException(
+                        Errno.EAFNOSUPPORT, request, "the kernel has no IPv6, or the interface's MTU is below 1280");
+            }
+        }
     }
 
     @Override

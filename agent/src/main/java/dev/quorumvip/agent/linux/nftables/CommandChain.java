@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.linux.nftables.PacketPath.Route;
 import dev.quorumvip.agent.linux.netlink.Netlink;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter.Content;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.linux.nftables.PacketFamily.Gate;
+import dev.quorumvip.agent.linux.nftables.PacketPath.Route;
 import dev.quorumvip.agent.model.ClockSlew;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.status.catalogue.FenceText;
 import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.fence.KernelFence.Failure;
+import dev.quorumvip.agent.status.catalogue.FenceText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

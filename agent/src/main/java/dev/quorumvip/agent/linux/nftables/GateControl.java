@@ -34,6 +34,8 @@ final class GateControl {
     /** Limits the number of attempts if the process is paused during each one. */
     private static final int MOST_PROBES = 4;
 
+    private static final int TRIES_BEFORE_REROUTING = 2;
+
     enum Result {
         DONE,
         /** The deadline is too near, or the lease has expired. */
@@ -55,7 +57,12 @@ final class GateControl {
 
     /** Whether the family's rules execute commands. Tries the current route, and then looks for one that works. */
     boolean obeys(PacketFamily family) throws NetlinkException {
-        return answers(family) || answers(family) || findRoute(family);
+        for (int attempt = 0; attempt < TRIES_BEFORE_REROUTING; attempt++) {
+            if (answers(family)) {
+                return true;
+            }
+        }
+        return findRoute(family);
     }
 
     /** Tries each route once, and keeps the first that works. */

@@ -1,19 +1,16 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import java.util.EnumMap;
-import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.Errno;
-import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.linux.netlink.Netlink;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.NetlinkMessage;
 import dev.quorumvip.agent.linux.netlink.NetlinkSocket;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,14 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.status.catalogue.FenceText;
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
-import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.runtime.Threads;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.fence.KernelFence;
+import dev.quorumvip.agent.status.catalogue.FenceText;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -278,8 +277,9 @@ public final class NftFence implements KernelFence {
     @Override
     public synchronized void remove(Collection<InetAddress> ips) throws NetlinkException {
         var unused = revoke(ips);
-        List<InetAddress> shut =
-                ips.stream().filter(ip -> !granted.contains(ip) || hasFailed(ip)).toList();
+        List<InetAddress> shut = ips.stream()
+                .filter(ip -> !granted.contains(ip) || hasFailed(ip))
+                .toList();
         moved(shut);
         shut.forEach(guarded::remove);
         if (!change(Verb.UNGUARD, shut) || shut.size() < ips.size()) {
@@ -297,9 +297,8 @@ public final class NftFence implements KernelFence {
         }
         List<InetAddress> ip = List.of(family.unused());
         boolean setsLease = granted.stream().noneMatch(family::has) && control.isInTime(deadlineNanos);
-        boolean opened = change(Verb.GUARD, ip)
-                && (!setsLease || beginLease(families, deadlineNanos))
-                && change(Verb.GRANT, ip);
+        boolean opened =
+                change(Verb.GUARD, ip) && (!setsLease || beginLease(families, deadlineNanos)) && change(Verb.GRANT, ip);
         return change(Verb.REVOKE, ip) && change(Verb.UNGUARD, ip) && opened;
     }
 
@@ -448,7 +447,8 @@ public final class NftFence implements KernelFence {
                 Errno.ETIMEDOUT,
                 "control the nftables table " + table,
                 "the agent's commands have no effect"
-                        + fault.map(known -> ", because " + FenceText.cause(known) + ". To fix this, " + FenceText.remedy(known))
+                        + fault.map(known -> ", because " + FenceText.cause(known) + ". To fix this, "
+                                        + FenceText.remedy(known))
                                 .orElse(""));
     }
 

@@ -1,13 +1,13 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import java.util.Set;
-import java.util.EnumSet;
 import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The families of nf_tables that see packets with a VIP's address. A table belongs to one of them, so the fence has one

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import java.util.List;
 import java.util.Map;
 

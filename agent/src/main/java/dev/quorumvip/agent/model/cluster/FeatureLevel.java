@@ -31,6 +31,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Agents report a failing provider program, and VIPs that follow another one in their /64.
  *       Virtual IPs have an {@code ownerKind}.
  *   <li>5: release 0.5.0.
+ *       Agents report the steps of a takeover that fail in their rehearsal.
  *       Agents report the results of their rehearsals of a failover.
  * </ul>
  *

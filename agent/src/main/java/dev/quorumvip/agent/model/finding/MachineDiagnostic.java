@@ -20,6 +20,16 @@ public sealed interface MachineDiagnostic extends Diagnostic {
     /** @param intended whether the configuration disables the fence */
     record NoKernelFence(boolean intended, String error) implements MachineDiagnostic {}
 
+    /** Without a fault and an error, the fence is too slow. */
+    record FenceFails(String family, Optional<FenceFault> fault, Optional<String> error, List<String> vips)
+            implements MachineDiagnostic {}
+
+    /** @param error empty if the kernel is too slow */
+    record CannotBind(String iface, Optional<String> error, List<String> vips) implements MachineDiagnostic {}
+
+    /** @param error empty if the kernel is too slow */
+    record CannotAnnounce(String iface, Optional<String> error, List<String> vips) implements MachineDiagnostic {}
+
     record PortsNotLimited(String error) implements MachineDiagnostic {}
 
     record NoEgress(String error) implements MachineDiagnostic {}

@@ -336,7 +336,13 @@ public sealed interface Message {
         /** The node's provider program keeps failing. The node is a last resort. From feature level 4. */
         PROVIDER_FAILING,
         /** The provider attaches the VIP's /64 as a whole, and the node lacks the first VIP in it. From feature level 4. */
-        SUBNET_ELSEWHERE
+        SUBNET_ELSEWHERE,
+        /** The node cannot open a gate for an address family of the VIP. From feature level 5. */
+        FENCE_FAILING,
+        /** The node cannot bind an address of the VIP. From feature level 5. */
+        CANNOT_BIND,
+        /** The node cannot send frames on the VIP's interface. The node is a last resort. From feature level 5. */
+        CANNOT_ANNOUNCE
     }
 
     /**

@@ -43,7 +43,10 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.NO_BGP_SESSION,
                     InabilityReason.NO_PROVIDER,
                     InabilityReason.PROVIDER_FAILING,
-                    InabilityReason.SUBNET_ELSEWHERE));
+                    InabilityReason.SUBNET_ELSEWHERE,
+                    InabilityReason.FENCE_FAILING,
+                    InabilityReason.CANNOT_BIND,
+                    InabilityReason.CANNOT_ANNOUNCE));
 
     static final WireCodes<PeerState> PEER_STATE = new WireCodes<>(
             "peer state",

@@ -79,6 +79,7 @@ public final class EligibilityReporter {
 
     private Set<String> nowhere = Set.of();
     private Map<String, InabilityReason> unadvertised = Map.of();
+    private Map<String, InabilityReason> unrehearsed = Map.of();
     private long newest;
     private long sequence;
 
@@ -165,6 +166,14 @@ public final class EligibilityReporter {
         }
     }
 
+    /** Sets the VIPs for which a step of a takeover fails on this node. */
+    public void cannotTake(Map<String, InabilityReason> now) {
+        if (!now.equals(unrehearsed)) {
+            unrehearsed = now;
+            changed();
+        }
+    }
+
     /** Records a health change, including when the checks started to fail. */
     public void healthChanged(VipChange change) {
         failingSince.remove(change.vip());
@@ -198,6 +207,7 @@ public final class EligibilityReporter {
                 .map(Inability::reason)
                 .filter(why -> why != InabilityReason.UNCHECKED
                         && why != InabilityReason.LOWERED
+                        && why != InabilityReason.CANNOT_ANNOUNCE
                         && why != InabilityReason.PROVIDER_FAILING)
                 .isPresent();
     }
@@ -222,9 +232,10 @@ public final class EligibilityReporter {
         return passing;
     }
 
-    /** Sends a report. The first one is sent only when some VIP requires eligibility reports. */
+    /** Sends a report. The first one is sent only when some VIP requires eligibility reports, or cannot be taken. */
     private void changed() {
         if (sequence > 0
+                || !unrehearsed.isEmpty()
                 || definitions.values().stream().anyMatch(d -> d.definition().needsEligibility())) {
             List<Inability> inabilities = new ArrayList<>();
             definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
@@ -271,8 +282,12 @@ public final class EligibilityReporter {
         if (nowhere.contains(name)) {
             return Optional.of(InabilityReason.NO_INTERFACE);
         }
+        Optional<InabilityReason> rehearsed = Optional.ofNullable(unrehearsed.get(name));
+        if (rehearsed.filter(why -> why != InabilityReason.CANNOT_ANNOUNCE).isPresent()) {
+            return rehearsed;
+        }
         return switch (health(name)) {
-            case PASSING -> Optional.ofNullable(unadvertised.get(name));
+            case PASSING -> Optional.ofNullable(unadvertised.get(name)).or(() -> rehearsed);
             case UNKNOWN ->
                 Optional.ofNullable(unadvertised.get(name))
                         .filter(why -> why != InabilityReason.PROVIDER_FAILING)

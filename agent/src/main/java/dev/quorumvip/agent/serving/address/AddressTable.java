@@ -107,6 +107,15 @@ public interface AddressTable {
      */
     boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException;
 
+    /**
+     * Checks that addresses of this family could be bound on the interface, and changes nothing. Other programs would react to an
+     * added address, so this removes one that does not exist, which needs the same privileges and the same lock.
+     */
+    default void rehearse(Link link, AddressFamily family) throws IOException {
+        AddressOnLink absent = AddressOnLink.single(link.index(), family.unused());
+        unbind(absent.interfaceIndex(), absent.ip(), absent.prefixLength());
+    }
+
     /** Every address of every interface. */
     List<BoundAddress> list() throws IOException;
 

@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.serving.fence;
 
-import java.util.Optional;
-import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.model.finding.FenceFault;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 
 /**

@@ -140,6 +140,11 @@ public final class AddressKeeper {
         return interfaces.chosenFor(vip.interfaceChoice(), vip.addresses());
     }
 
+    /** The same for many VIPs, by name. The kernel is asked only once. */
+    public Map<String, List<Link>> interfacesFor(Map<String, VipDefinition> vips) {
+        return interfaces.chosenFor(vips);
+    }
+
     /** The interfaces that currently have VIPs, and those on which VIPs with these definitions could be bound. */
     public List<Link> interfacesOf(Collection<VipDefinition> vips) {
         List<Link> all = interfaces.all(vips);

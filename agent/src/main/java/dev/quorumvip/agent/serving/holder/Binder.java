@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.serving.holder;
 
-import java.util.Optional;
-import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
@@ -13,6 +11,7 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +125,8 @@ record Binder(
             Optional<KernelFence.Failure> failure = gates.failure(vip);
             if (failure.isEmpty()) {
                 fenceable.add(vip);
-            } else if (clock.nanos() - failure.get().sinceNanos() >= plan.promise().toNanos()) {
+            } else if (clock.nanos() - failure.get().sinceNanos()
+                    >= plan.promise().toNanos()) {
                 listener.cannotHold(vip.vip(), TransitionReason.BIND_FAILED);
             }
         }
@@ -543,7 +544,10 @@ record Binder(
             gates.remove(holdings.unused(ips));
         } catch (IOException e) {
             // A closed gate for an address that does not exist does no harm, and is used again when the VIP returns.
-            LOG.atWarn().addKeyValue("vip", names(off)).addKeyValue("reason", e.getMessage()).log("cannot remove the kernel fence");
+            LOG.atWarn()
+                    .addKeyValue("vip", names(off))
+                    .addKeyValue("reason", e.getMessage())
+                    .log("cannot remove the kernel fence");
         }
     }
 

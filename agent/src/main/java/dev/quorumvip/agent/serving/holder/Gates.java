@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.serving.holder;
 
-import java.util.Optional;
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

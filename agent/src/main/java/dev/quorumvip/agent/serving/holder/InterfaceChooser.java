@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +116,14 @@ final class InterfaceChooser {
     /** The interfaces on which a VIP could be bound now, one for each address; none if it could be bound nowhere. */
     List<Link> chosenFor(InterfaceChoice choice, List<VipAddress> vip) {
         return new Look().at(choice, vip, List.of());
+    }
+
+    /** The same for many VIPs, in their order. */
+    Map<String, List<Link>> chosenFor(Map<String, VipDefinition> vips) {
+        Look look = new Look();
+        Map<String, List<Link>> places = new LinkedHashMap<>();
+        vips.forEach((name, vip) -> places.put(name, look.at(vip.interfaceChoice(), vip.addresses(), List.of())));
+        return places;
     }
 
     /** Whether the node's default interface is there, up and connected. */

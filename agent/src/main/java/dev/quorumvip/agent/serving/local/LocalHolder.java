@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,6 +93,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     private final LateRounds lateRounds;
     private final LeaseLog leaseLog;
     private final FenceOutage fenceOutage;
+    private final Rehearsal rehearsal;
     private final Alarm deadline;
     private final Alarm announcements;
     private final Alarm interfaces;
@@ -151,11 +153,13 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         this.retry = new Alarm(parts.loop(), this::bringInLine);
         this.abilities = new EligibilityReporter(
                 parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
+        this.rehearsal = new Rehearsal(parts, keeper, session::lease, abilities::cannotTake);
         this.downtimes = new DowntimeReport(parts.loop(), abilities::failingSince, messenger::tellDowntimes);
     }
 
     public void start() {
         usable = keeper.interfaceUsable();
+        rehearsal.soon();
     }
 
     public AddressKeeper keeper() {
@@ -197,6 +201,11 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         return usable;
     }
 
+    /** When this node last passed all steps of a takeover, by the loop's clock. Empty before the first time, and on a witness. */
+    public OptionalLong lastRehearsal() {
+        return rehearsal.lastPassed();
+    }
+
     /** This node's state, for a renewal. */
     public SessionClient.NodeReport report(long round, FeatureLevel level) {
         if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {
@@ -207,6 +216,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                         && !stopping
                         && !lateRounds.lasting()
                         && !stalled()
+                        && !rehearsal.servesNone()
                         && parts.fence().gates().isArmed(),
                 owner.raftIncarnation(),
                 holdings.next(round, level, parts.loop().now()));
@@ -279,6 +289,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                                     ? "the interface can be used again"
                                     : "the interface cannot be used: this node cannot hold VIPs");
             session.renew();
+            rehearsal.soon();
         }
     }
 
@@ -481,6 +492,9 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
                 .addKeyValue("grant", vip.grant())
                 .addKeyValue("reason", reason)
                 .log("this node cannot hold the VIP: releasing it");
+        if (reason == TransitionReason.BIND_FAILED) {
+            parts.loop().unlessWaiting(rehearsal::soon);
+        }
         giveBack(vip, reason);
     }
 
@@ -512,6 +526,9 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         definitions = known;
         reportAdvertising();
         abilities.learn(known, upTo);
+        Map<String, VipDefinition> own = new TreeMap<>();
+        known.forEach((name, vip) -> own.put(name, vip.definition()));
+        rehearsal.defined(own);
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
         parts.fence().gates().cover(FenceCoverage.of(all));

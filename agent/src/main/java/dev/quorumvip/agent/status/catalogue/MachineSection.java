@@ -2,6 +2,7 @@ package dev.quorumvip.agent.status.catalogue;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.Plain;
 import dev.quorumvip.api.Finding;
@@ -13,6 +14,7 @@ import java.util.List;
 /** Findings about the agent's own machine. */
 final class MachineSection {
     private static final String READ_LOG = "read the agent's log";
+    private static final String TOO_SLOW = "the kernel answers too slowly for a takeover";
 
     private MachineSection() {}
 
@@ -25,7 +27,7 @@ final class MachineSection {
             case Plain.FENCE_NOT_ARMED ->
                 FindingCode.FENCE_NOT_ARMED.of(
                         "this node cannot take virtual IPs: its kernel fence is not restored yet",
-                        "wait until other programs have loaded their nftables rules. Check that the interface lo is up, and read the agent's log");
+                        "wait until other programs have loaded their nftables rules, and read the agent's log");
             case MachineDiagnostic.NoKernelFence(var intended, var error) ->
                 FindingCode.NO_KERNEL_FENCE.of(
                         intended ? Severity.INFO : Severity.WARNING,
@@ -33,6 +35,37 @@ final class MachineSection {
                         intended
                                 ? "remove kernel-fence from the configuration"
                                 : "run 'quorumvip doctor' on this node");
+            case MachineDiagnostic.FenceFails(var family, var fault, var error, var vips) ->
+                FindingCode.FENCE_FAILING
+                        .of(
+                                // Without IPv6, the machine could not serve these VIPs with a working fence either.
+                                fault.filter(known -> known != FenceFault.IPV6_DISABLED)
+                                                .isPresent()
+                                        ? Severity.CRITICAL
+                                        : Severity.WARNING,
+                                "the kernel fence does not work for " + family + ", so this node cannot hold "
+                                        + Names.vips(vips) + ": "
+                                        + fault.map(FenceText::cause)
+                                                .or(() -> error)
+                                                .orElse(TOO_SLOW),
+                                fault.map(FenceText::remedy).orElse("check the machine's load, and " + READ_LOG))
+                        .forVips(vips);
+            case MachineDiagnostic.CannotBind(var iface, var error, var vips) ->
+                FindingCode.CANNOT_BIND
+                        .of(
+                                "this node cannot bind " + Names.vips(vips) + " on " + iface + ": "
+                                        + error.orElse(TOO_SLOW),
+                                error.isPresent()
+                                        ? "correct that setting, or exclude this node from the virtual IP's nodes"
+                                        : "look for a program or driver that keeps changing interfaces")
+                        .forVips(vips);
+            case MachineDiagnostic.CannotAnnounce(var iface, var error, var vips) ->
+                FindingCode.CANNOT_ANNOUNCE
+                        .of(
+                                "this node cannot announce " + Names.vips(vips) + " on " + iface
+                                        + ", so clients would be slow to follow a move: " + error.orElse(TOO_SLOW),
+                                "check the interface's driver and egress filters")
+                        .forVips(vips);
             case MachineDiagnostic.PortsNotLimited(var error) ->
                 FindingCode.PORTS_NOT_LIMITED.of(
                         "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: "

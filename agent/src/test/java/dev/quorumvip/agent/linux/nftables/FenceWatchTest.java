@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;

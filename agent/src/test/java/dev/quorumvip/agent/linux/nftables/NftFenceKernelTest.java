@@ -1,9 +1,5 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.status.catalogue.FenceText;
-import dev.quorumvip.agent.serving.fence.KernelFence.Failure;
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import dev.quorumvip.agent.model.finding.FenceFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -11,9 +7,13 @@ import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.finding.FenceFault;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.fence.KernelFence.Failure;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
+import dev.quorumvip.agent.status.catalogue.FenceText;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -406,7 +406,8 @@ class NftFenceKernelTest {
     })
     void fencesBothFamiliesDespiteAnUnusualLoopbackInterface(String change, boolean beforeStart) throws Exception {
         List<InetAddress> ips = List.of(FOUR, SIX);
-        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips))
+                .isTrue();
         switch (change) {
             case "disable_ipv6" -> sysctl("ipv6/conf/lo/disable_ipv6", 1);
             case "rp_filter" -> sysctl("ipv4/conf/all/rp_filter", 1);
@@ -414,11 +415,13 @@ class NftFenceKernelTest {
         }
         if (beforeStart) {
             useLease(LONG);
-            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips))
+                    .isTrue();
         }
         try (Ruleset ruleset = net.inNear(Ruleset::new)) {
             int generation = ruleset.generation();
-            assertThat(fence.extend(in(LONG)) && fence.extend(in(LONG))).isTrue();
+            assertThat(fence.extend(in(LONG))).isTrue();
+            assertThat(fence.extend(in(LONG))).as("no family has lapsed").isTrue();
             for (InetAddress ip : ips) {
                 assertThat(fence.rehearse(AddressFamily.of(ip), in(LONG))).isTrue();
                 assertThat(reaches(ip)).isTrue();
@@ -434,7 +437,8 @@ class NftFenceKernelTest {
     @Test
     void keepsIpv4OpenWhileIpv6IsDisabledAndOpensNoOldGateAfterwards() throws Exception {
         List<InetAddress> ips = List.of(FOUR, SIX);
-        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips)).isTrue();
+        assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips))
+                .isTrue();
         sysctl("ipv6/conf/all/disable_ipv6", 1);
 
         assertThat(fence.extend(in(LONG))).isTrue();
@@ -462,7 +466,9 @@ class NftFenceKernelTest {
 
         assertThat(fence.rehearse(AddressFamily.IPV4, in(LONG))).isFalse();
         assertThat(fence.failure(AddressFamily.IPV4).map(Failure::cause)).contains(fault);
-        assertThatIOException().isThrownBy(() -> fence.guard(List.of(FOUR))).withMessageContaining(FenceText.cause(fault));
+        assertThatIOException()
+                .isThrownBy(() -> fence.guard(List.of(FOUR)))
+                .withMessageContaining(FenceText.cause(fault));
         assertThatIOException()
                 .isThrownBy(() -> net.inNear(() -> NftFence.open("quorumvip_8801", LONG, System::nanoTime)))
                 .withMessageContaining(FenceText.remedy(fault));

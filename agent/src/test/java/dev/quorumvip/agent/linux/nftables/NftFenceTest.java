@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import dev.quorumvip.agent.model.finding.FenceFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.quorumvip.agent.model.SettableClock;
+import dev.quorumvip.agent.model.finding.FenceFault;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

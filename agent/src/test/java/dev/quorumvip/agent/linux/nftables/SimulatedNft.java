@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import java.util.EnumMap;
-import dev.quorumvip.agent.serving.address.AddressFamily;
-import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.FenceFault;
+import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -279,7 +279,8 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     /** Carries out the commands that are not delayed any longer. */
     void work() {
         for (int i = backlog.size() - 1; i >= 0; i--) {
-            boolean due = pauses >= delayInPauses.getOrDefault(backlog.get(i).family().addresses(), 0);
+            boolean due =
+                    pauses >= delayInPauses.getOrDefault(backlog.get(i).family().addresses(), 0);
             if (due && !delays.getAsBoolean() && !heldBack.test(backlog.get(i))) {
                 carryOut(backlog.remove(i));
             }

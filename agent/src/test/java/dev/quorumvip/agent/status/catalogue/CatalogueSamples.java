@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.DiskState;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.Harm;
 import dev.quorumvip.agent.model.finding.Outage;
@@ -159,6 +160,15 @@ final class CatalogueSamples {
                 sysctl("ipv4.conf.eth0.drop_gratuitous_arp", 1, Harm.ANNOUNCEMENTS_IGNORED),
                 sysctl("ipv4.icmp_echo_ignore_all", 1, Harm.PING_IGNORED),
                 new MachineDiagnostic.NoIpv6("eth0", List.of()),
+                fenceFails("IPv4", FenceFault.LOOPBACK_WITHOUT_ARP),
+                fenceFails("IPv4", FenceFault.LOOPBACK_DOWN),
+                fenceFails("IPv4", FenceFault.FILTERED),
+                fenceFails("IPv6", FenceFault.IPV6_DISABLED),
+                new MachineDiagnostic.FenceFails("IPv4", Optional.empty(), Optional.empty(), List.of("web")),
+                new MachineDiagnostic.CannotBind(
+                        "eth0", Optional.of("net.ipv6.conf.eth0.disable_ipv6 is set"), List.of("web")),
+                new MachineDiagnostic.CannotBind("eth0", Optional.empty(), List.of("web")),
+                new MachineDiagnostic.CannotAnnounce("eth0", Optional.of("No buffer space available"), List.of("web")),
                 new MachineDiagnostic.AddressNotAdded("web", VIP, Optional.of(new MacAddress(9))),
                 new MachineDiagnostic.AddressNotAdded("web", VIP, Optional.empty()),
                 new MachineDiagnostic.WrongReturnPath("web", "eth0", Optional.empty(), "eth1", Optional.empty()),
@@ -211,5 +221,9 @@ final class CatalogueSamples {
                 new Denial.FounderSilent(ADDRESS)));
         all.addAll(List.of(Denial.Plain.values()));
         return all;
+    }
+
+    private static MachineDiagnostic fenceFails(String family, FenceFault fault) {
+        return new MachineDiagnostic.FenceFails(family, Optional.of(fault), Optional.empty(), List.of("web"));
     }
 }

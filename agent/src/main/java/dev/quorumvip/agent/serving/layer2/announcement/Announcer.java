@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -11,6 +12,7 @@ import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget.Rank;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,6 +51,9 @@ public final class Announcer implements Advertiser, AutoCloseable {
 
     /** How many requests to neighbours may wait for the frame limit. */
     private static final int MOST_WAITING = 1_024;
+
+    private static final int SHORTEST_FRAME = 60; // IEEE 802.3, without the check sequence
+    private static final short LOCAL_EXPERIMENTAL = (short) 0x88b5; // IEEE 802, Local Experimental EtherType 1
 
     private final FramePorts ports;
     private final MonotonicClock clock;
@@ -112,6 +117,30 @@ public final class Announcer implements Advertiser, AutoCloseable {
     /** Opens an interface ahead of time, because that takes tens of milliseconds. */
     public void prepare(Link link) throws FramePortException {
         port(link);
+    }
+
+    /**
+     * Sends a frame that nobody receives: it is addressed to the interface itself, so a switch discards it. Does nothing on an
+     * interface without a MAC address, which has no neighbors to notify.
+     */
+    public void rehearse(Link link) throws FramePortException {
+        if (link.mac().equals(MacAddress.ZERO)) {
+            return;
+        }
+        byte[] mac = link.mac().toBytes();
+        try {
+            port(link)
+                    .send(ByteBuffer.allocate(SHORTEST_FRAME)
+                            .put(mac)
+                            .put(mac)
+                            .putShort(LOCAL_EXPERIMENTAL)
+                            .array());
+        } catch (FramePortException e) {
+            if (e.reason() == FramePortException.Reason.CLOSED) {
+                forget(link.index());
+            }
+            throw e;
+        }
     }
 
     /** From now on the listener needs only these frames, on every interface. */

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,10 @@ public final class SimulatedFramePorts implements FramePorts {
             @Override
             public void send(byte[] frame) throws FramePortException {
                 failIfAsked();
+                // A switch discards a frame that is addressed to its sender.
+                if (Arrays.equals(frame, 0, 6, frame, 6, 12)) {
+                    return;
+                }
                 sent.add(new Sent(interfaceName, parse(frame)));
             }
 
