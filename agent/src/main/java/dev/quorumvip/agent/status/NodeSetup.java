@@ -7,6 +7,7 @@ import dev.quorumvip.api.HealthReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * @param name the node's name in its configuration
  * @param fenceOff whether the configuration disables the kernel fence
  * @param restIsOpen whether every client of the REST port may make changes
+ * @param expedite expedites a check, given the names of its VIP and of the check; false if this node does not run it
  * @param portProblems the current problems with the cluster port
  * @param background runs work that reads files, off the agent's loop
  */
@@ -27,6 +29,7 @@ public record NodeSetup(
         boolean restIsOpen,
         Supplier<CheckPolicy> checkPolicy,
         Supplier<HealthReport> health,
+        BiPredicate<String, String> expedite,
         Supplier<List<Diagnostic>> portProblems,
         KernelSettings kernel,
         Executor background) {}

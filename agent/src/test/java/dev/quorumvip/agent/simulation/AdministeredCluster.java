@@ -116,6 +116,7 @@ final class AdministeredCluster {
                 false,
                 () -> new CheckPolicy(name, AllowedCommands.NONE, false),
                 () -> new HealthReport(List.of()),
+                (vip, check) -> false,
                 List::of,
                 new KernelSettings(Path.of("/no-sysctls"), Map::of),
                 Runnable::run);

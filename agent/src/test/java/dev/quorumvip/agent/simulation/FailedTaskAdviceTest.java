@@ -39,6 +39,7 @@ class FailedTaskAdviceTest extends AdviceFixture {
                     }
                     return usual.health().get();
                 },
+                usual.expedite(),
                 usual.portProblems(),
                 usual.kernel(),
                 this::inBackground);

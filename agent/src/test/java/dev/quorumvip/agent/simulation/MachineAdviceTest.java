@@ -308,6 +308,7 @@ class MachineAdviceTest extends AdviceFixture {
                 restIsOpen,
                 () -> policy,
                 this::health,
+                (vip, check) -> false,
                 List::of,
                 new KernelSettings(admin.root(n1), Map::of),
                 Runnable::run);

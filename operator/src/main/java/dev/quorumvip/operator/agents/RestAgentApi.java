@@ -88,6 +88,11 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     }
 
     @Override
+    public void expedite(String vip, String check) throws AgentCallException {
+        client.post(vipPath(vip) + "/checks/" + segment(check) + "/expedite");
+    }
+
+    @Override
     public void found(List<String> initialPeers) throws AgentCallException {
         client.post("/v1/cluster", ClusterRequest.found(initialPeers));
     }

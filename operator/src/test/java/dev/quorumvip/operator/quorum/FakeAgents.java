@@ -175,6 +175,11 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
+        public void expedite(String vip, String check) throws AgentCallException {
+            answering();
+        }
+
+        @Override
         public Map<String, List<String>> subnets() {
             return Map.of();
         }

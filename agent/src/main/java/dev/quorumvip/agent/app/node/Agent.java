@@ -415,6 +415,7 @@ public final class Agent implements AutoCloseable {
                 config.restIsOpen(),
                 live::checkPolicy,
                 health::report,
+                health::expedite,
                 () -> Stream.concat(datagrams.problems().recent().stream(), port.problems().stream())
                         .toList(),
                 KernelSettings.ofThisMachine(),

@@ -74,7 +74,8 @@ public final class Node implements NodeWiring<ClusterMember> {
 
     /** @param dataDirectory used in messages that name one of its files */
     public ControlPlane newControlPlane(Path dataDirectory, Waiter waiter) {
-        return new LoopControlPlane(parts, lifecycle, status, setup.health(), events, dataDirectory, waiter);
+        return new LoopControlPlane(
+                parts, lifecycle, status, setup.health(), setup.expedite(), events, dataDirectory, waiter);
     }
 
     /** See {@link NodeHost#raftPortsAreOpen}. */

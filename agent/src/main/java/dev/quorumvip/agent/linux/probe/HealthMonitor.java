@@ -109,6 +109,12 @@ public final class HealthMonitor implements AutoCloseable {
         update(checked);
     }
 
+    /** See {@link CheckScheduler#expedite}. */
+    public synchronized boolean expedite(String vip, String check) {
+        notifyAll();
+        return scheduler.expedite(vip, check, now());
+    }
+
     /** The current health of all VIPs, sorted by name. */
     public synchronized HealthReport report() {
         return new HealthReport(List.copyOf(scheduler.report().values()));

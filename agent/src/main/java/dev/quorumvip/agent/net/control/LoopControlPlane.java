@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -60,6 +61,7 @@ public final class LoopControlPlane extends AgentControlPlane {
 
     private final LeaderViews views;
     private final Supplier<HealthReport> health;
+    private final BiPredicate<String, String> expedite;
     private final EventLog events;
     private final LifecycleMachine<? extends MemberFacts> lifecycle;
     private final HolderParts parts;
@@ -70,6 +72,7 @@ public final class LoopControlPlane extends AgentControlPlane {
             LifecycleMachine<? extends MemberFacts> lifecycle,
             NodeStatusReport report,
             Supplier<HealthReport> health,
+            BiPredicate<String, String> expedite,
             EventLog events,
             Path dataDirectory,
             Waiter waiter) {
@@ -78,6 +81,7 @@ public final class LoopControlPlane extends AgentControlPlane {
         this.recovery = new LoopRecoveryPlane(parts, lifecycle.recovery(), dataDirectory, waiter);
         this.report = report;
         this.health = health;
+        this.expedite = expedite;
         this.events = events;
         this.lifecycle = lifecycle;
         this.parts = parts;
@@ -268,6 +272,11 @@ public final class LoopControlPlane extends AgentControlPlane {
     @Override
     public HealthReport health() {
         return health.get();
+    }
+
+    @Override
+    public boolean expedite(String vip, String check) {
+        return expedite.test(vip, check);
     }
 
     @Override

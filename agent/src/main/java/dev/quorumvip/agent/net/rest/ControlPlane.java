@@ -126,6 +126,9 @@ public interface ControlPlane extends Probes {
     /** The results of the health checks that this node runs. */
     HealthReport health();
 
+    /** Runs a health check more often for a few seconds. Returns false if this node does not run that check. */
+    boolean expedite(String vip, String check);
+
     /** Whether this node holds the VIP at this moment. It asks no other node. */
     HolderProbe holds(String name);
 

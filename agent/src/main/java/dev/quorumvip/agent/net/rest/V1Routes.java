@@ -30,6 +30,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
 
     private static final Parameter NAME =
             new Parameter("path", "name", "The name of the virtual IP.", Map.of("$ref", Schema.VIP_NAME));
+    private static final Parameter CHECK = new Parameter("path", "check", "The name of the health check.");
     private static final Parameter ID =
             new Parameter("path", "id", "The member's ID or name. If both match, the ID takes precedence.");
     private static final Parameter IF_MATCH = new Parameter(
@@ -150,6 +151,17 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                         .commits()
                         .errors(404, 409),
                 change(this::moveVip));
+        router.add(
+                new Operation(
+                                "POST",
+                                "/v1/vips/{name}/checks/{check}/expedite",
+                                "expediteCheck",
+                                "Run a health check on this node about every 100 ms for the next 5 s, because its result "
+                                        + "is about to change. Returns 404 if this node does not run the check")
+                        .with(NAME, CHECK)
+                        .replies(202, Accepted.class, "The node runs the check more often")
+                        .errors(404),
+                change(this::expedite));
         router.add(
                 new Operation(
                                 "POST",
@@ -277,6 +289,14 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
     private void moveVip(Request request) throws ControlPlaneException {
         String to = JsonBody.readText(request.body(), "to");
         plane.moveVip(request.parameter("name"), to);
+    }
+
+    private void expedite(Request request) throws ControlPlaneException {
+        String vip = request.parameter("name");
+        String check = request.parameter("check");
+        if (!plane.expedite(vip, check)) {
+            throw new UnknownNameException("health check", vip + "/" + check);
+        }
     }
 
     private void rebalance(Request request) throws ControlPlaneException {

@@ -37,6 +37,7 @@ import java.util.random.RandomGenerator;
  *       failure.
  *   <li>After a failure, a check with a retry interval runs again that long after the run has ended, until it passes or reaches
  *       the failure threshold.
+ *   <li>After {@link #expedite}, a check runs more often for a few seconds. Its thresholds stay the same.
  *   <li>The number of concurrent runs is limited. The timeout of a queued run begins when the run starts.
  *   <li>The first runs of new checks are staggered over at most their interval, and stay staggered.
  * </ul>
@@ -66,6 +67,7 @@ public final class CheckScheduler {
 
     private final Map<HealthCheck, ScheduledCheck> watches = new LinkedHashMap<>();
     private final Map<HealthCheck, CheckRun> activeRuns = new HashMap<>();
+    private final ExpeditedChecks expedited = new ExpeditedChecks();
     private final SortedMap<String, WatchedVip> vips = new TreeMap<>();
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>((a, b) -> Long.signum(a.atNanos() - b.atNanos()));
 
@@ -114,6 +116,26 @@ public final class CheckScheduler {
         policy = next;
     }
 
+    /**
+     * Runs a check more often for a few seconds, because its result is about to change.
+     *
+     * @return false if this node does not run such a check for the VIP
+     */
+    public boolean expedite(String vip, String check, Moment now) {
+        Optional<ScheduledCheck> found = Optional.ofNullable(vips.get(vip)).stream()
+                .flatMap(watched -> watched.checks.stream())
+                .filter(watch -> watch.runs() && watch.check.name().equals(check))
+                .findFirst();
+        found.ifPresent(watch -> {
+            expedited.add(watch, now);
+            // Otherwise the end of a run schedules the next one. This also keeps a start delay.
+            if (watch.hasResult() && !activeRuns.containsKey(watch.check)) {
+                advance(watch, now.nanos());
+            }
+        });
+        return found.isPresent();
+    }
+
     /** The latest time at which to call {@link #start}; empty if nothing is due. */
     public OptionalLong nextNanos() {
         return alarms.isEmpty()
@@ -154,6 +176,7 @@ public final class CheckScheduler {
         } else if (watch != null) {
             // Schedule the retry only now, because a retry during a late run would count as another failure.
             watch.retryAfter().ifPresent(interval -> advance(watch, now.nanos() + interval.toNanos()));
+            expedited.pause(watch, now).ifPresent(pause -> advance(watch, now.nanos() + pause.toNanos()));
         }
     }
 

@@ -102,6 +102,15 @@ final class ScheduledCheck {
         return failingSinceNanos;
     }
 
+    boolean hasResult() {
+        return machine.inARow() > 0;
+    }
+
+    /** Whether the last run failed, but the failure threshold has not been reached. */
+    boolean retrying() {
+        return machine.retrying();
+    }
+
     boolean confirming() {
         return machine.confirming();
     }

@@ -282,6 +282,11 @@ class AgentControlPlaneTest {
     private AgentControlPlane planeThatSees(Optional<View> view) {
         return new AgentControlPlane(log, FailoverProfile.BALANCED.timing(), Waiter.BLOCKING) {
             @Override
+            public boolean expedite(String vip, String check) {
+                return false;
+            }
+
+            @Override
             public SubnetList subnets() {
                 return new SubnetList(Map.of());
             }

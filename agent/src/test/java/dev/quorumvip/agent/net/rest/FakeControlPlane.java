@@ -348,6 +348,11 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
+    public boolean expedite(String vip, String check) {
+        return vip.equals("web") && check.equals("primary");
+    }
+
+    @Override
     public SubnetList subnets() {
         faultOrHang();
         return new SubnetList(Map.of("eth0", List.of("10.0.0.0/24")));

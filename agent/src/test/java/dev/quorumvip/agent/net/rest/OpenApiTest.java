@@ -136,6 +136,9 @@ class OpenApiTest {
                 validated("get", "/livez", server.get("/livez"));
                 validated("get", "/readyz", server.get("/readyz"));
             }
+            String expedite = "/v1/vips/{name}/checks/{check}/expedite";
+            validated("post", expedite, server.post("/v1/vips/web/checks/primary/expedite", ""));
+            validated("post", expedite, server.post("/v1/vips/web/checks/none/expedite", ""));
             validated("get", "/holder/{name}", server.get("/holder/here"));
             validated("get", "/holder/{name}", server.get("/holder/elsewhere"));
             validated("get", "/openapi.json", server.get("/openapi.json"));
