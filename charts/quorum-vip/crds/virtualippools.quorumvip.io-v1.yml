@@ -917,6 +917,10 @@ spec:
               observedGeneration:
                 description: "The metadata.generation that this status describes."
                 type: "integer"
+              usedAddresses:
+                description: "The addresses that are or were in use, in the order\
+                  \ in which they will be reused."
+                type: "string"
             type: "object"
         required:
         - "spec"

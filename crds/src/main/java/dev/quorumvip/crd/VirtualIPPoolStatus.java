@@ -35,9 +35,24 @@ public record VirtualIPPoolStatus(
         Long availableIPv6,
 
         @JsonPropertyDescription("The conditions of the pool: Accepted, AddressesAvailable and Overlapping.")
-        List<Condition> conditions) {
+        List<Condition> conditions,
+
+        @JsonPropertyDescription("The addresses that are or were in use, in the order in which they will be reused.")
+        @Nullable
+        String usedAddresses) {
     /** Conditions that are null are none. */
     public VirtualIPPoolStatus {
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
+    }
+
+    /** A status with the fields of 0.4.0. */
+    public VirtualIPPoolStatus(
+            @Nullable Long observedGeneration,
+            @Nullable String addressSummary,
+            @Nullable Long assigned,
+            @Nullable Long availableIPv4,
+            @Nullable Long availableIPv6,
+            List<Condition> conditions) {
+        this(observedGeneration, addressSummary, assigned, availableIPv4, availableIPv6, conditions, null);
     }
 }

@@ -134,6 +134,12 @@ public record VirtualIPTemplate(
         return JSON.convertValue(json, VirtualIPTemplate.class);
     }
 
+    /** This template with {@code ifNoneHealthy: Stay}. */
+    public VirtualIPTemplate staying() {
+        ObjectNode json = JSON.valueToTree(this);
+        return JSON.convertValue(json.putPOJO("ifNoneHealthy", NoneHealthyPolicy.STAY), VirtualIPTemplate.class);
+    }
+
     /**
      * The spec of a virtual IP after this template.
      *
