@@ -17,6 +17,7 @@ import dev.quorumvip.crd.NodeStatus;
 import dev.quorumvip.crd.QuorumStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
@@ -60,8 +61,8 @@ final class Statuses {
                 .filter(node -> Boolean.TRUE.equals(node.eligible()))
                 .map(NodeStatus::name)
                 .toList();
-        Map<String, Word> words = words(view, told, acceptance, programmed);
-        words.putIfAbsent(ConditionType.HEALTHY, findings(vip.getMetadata().getName(), view));
+        Map<String, Word> words = words(vip.getSpec(), view, told, acceptance, programmed);
+        words.putIfAbsent(ConditionType.HEALTHY, findings(vip, view));
         List<String> addresses =
                 told.map(VipStatus::addresses).orElse(vip.getSpec().addresses());
         long generation = vip.getMetadata().getGeneration();
@@ -149,7 +150,7 @@ final class Statuses {
     }
 
     private static Map<String, Word> words(
-            QuorumView view, Optional<VipStatus> told, Acceptance acceptance, boolean programmed) {
+            VirtualIPSpec spec, QuorumView view, Optional<VipStatus> told, Acceptance acceptance, boolean programmed) {
         Map<String, Word> words = new HashMap<>();
         words.put(ConditionType.ACCEPTED, accepted(acceptance));
         words.put(ConditionType.QUORUM_AVAILABLE, quorum(view));
@@ -159,7 +160,7 @@ final class Statuses {
             return words;
         }
         words.put(ConditionType.PROGRAMMED, programmed(programmed, told, acceptance));
-        words.put(ConditionType.READY, ready(told, acceptance, view.members().values()));
+        words.put(ConditionType.READY, ready(spec, told, acceptance, view.members()));
         words.put(ConditionType.HOLDER_HEALTHY, healthy(told));
         words.put(ConditionType.ADDRESS_CONFLICT, conflict(told));
         view.roster().ifPresent(roster -> words.put(ConditionType.FAULT_TOLERANT, faultTolerant(roster.tolerance())));
@@ -205,7 +206,8 @@ final class Statuses {
         return Word.no(acceptance instanceof Acceptance.Refused ? "NotAccepted" : "Pending", message);
     }
 
-    private static Word ready(Optional<VipStatus> told, Acceptance acceptance, Collection<MemberStatus> members) {
+    private static Word ready(
+            VirtualIPSpec spec, Optional<VipStatus> told, Acceptance acceptance, Map<String, MemberStatus> members) {
         if (told.isEmpty()) {
             return acceptance instanceof Acceptance.Refused(String reason, String message)
                     ? Word.no("NotAccepted", message)
@@ -217,12 +219,12 @@ final class Statuses {
             case ASSIGNED -> Word.no("Binding", holder(status) + " is about to bind the VIP");
             case RELEASING -> Word.no("Moving", holder(status) + " is releasing the VIP");
             case UNKNOWN -> Word.unknown("QuorumLost", "the holder cannot be confirmed without a quorum");
-            case UNASSIGNED -> nowhere(status, members);
+            case UNASSIGNED -> nowhere(spec, status, members);
         };
     }
 
     /** Why no node has the VIP. Names the problem that has to be solved first. */
-    private static Word nowhere(VipStatus status, Collection<MemberStatus> members) {
+    private static Word nowhere(VirtualIPSpec spec, VipStatus status, Map<String, MemberStatus> members) {
         AddressConflictStatus conflict = status.addressConflict();
         if (conflict != null) {
             return Word.no("AddressConflict", text(conflict));
@@ -230,14 +232,18 @@ final class Statuses {
         if (Boolean.TRUE.equals(status.spec().paused())) {
             return Word.no("Paused", "the VIP is paused, so it is not assigned to any node");
         }
-        Map<String, List<Obstacle>> obstacles = obstacles(status, members);
+        Map<String, List<Obstacle>> obstacles = obstacles(status, members.values());
         if (obstacles.values().stream().anyMatch(Set.of(List.of(), List.of(Obstacle.UNREPORTED))::contains)) {
             return Word.no("Unassigned", "no node holds the VIP yet");
         }
         String why = obstacles.entrySet().stream()
                 .map(node -> "node " + node.getKey() + " "
                         + node.getValue().stream()
-                                .map(each -> each.predicate(1))
+                                .map(each -> Exclusions.predicate(
+                                        each,
+                                        spec,
+                                        Objects.requireNonNull(members.get(node.getKey()))
+                                                .labels()))
                                 .collect(Collectors.joining(" and ")))
                 .limit(8)
                 .collect(Collectors.joining("; "));
@@ -307,17 +313,17 @@ final class Statuses {
     }
 
     /** The condition {@code Healthy}: the agents' findings about a VIP, its nodes and the cluster. */
-    private static Word findings(String vip, QuorumView view) {
+    private static Word findings(VirtualIP vip, QuorumView view) {
         if (view.findings().isEmpty()) {
             return Word.unknown("OlderAgents", "agents older than 0.3.0 do not report findings");
         }
-        List<Finding> findings = view.findingsOf(vip);
+        List<Finding> findings = view.findingsOf(vip.getMetadata().getName());
         if (findings.isEmpty()) {
             return Word.yes("NoFindings", "");
         }
         String shown = findings.stream()
                 .limit(FINDINGS_SHOWN)
-                .map(finding -> finding.severity() + " [" + finding.subject() + "] " + finding.cause()
+                .map(finding -> finding.severity() + " [" + finding.subject() + "] " + cause(finding, vip, view)
                         + (finding.nextStep().isEmpty() ? "" : ". Next step: " + finding.nextStep()))
                 .collect(Collectors.joining("\n"));
         return Word.no(
@@ -326,6 +332,15 @@ final class Statuses {
                         + (findings.size() > FINDINGS_SHOWN
                                 ? "\nTo see all findings, run 'quorumvip status' in an agent Pod"
                                 : ""));
+    }
+
+    /** The agents would blame a nodeSelector for node expressions, so the operator explains those itself. */
+    private static String cause(Finding finding, VirtualIP vip, QuorumView view) {
+        return view.vip(vip.getMetadata().getName())
+                .filter(status -> finding.code().equals("VIP_UNASSIGNED")
+                        && !vip.getSpec().nodeExpressions().isEmpty())
+                .map(status -> nowhere(vip.getSpec(), status, view.members()).message())
+                .orElse(finding.cause());
     }
 
     private static Word conflict(Optional<VipStatus> told) {
