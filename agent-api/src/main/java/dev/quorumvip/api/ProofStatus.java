@@ -26,4 +26,9 @@ public record ProofStatus(
     public ProofStatus {
         distantVoters = List.copyOf(distantVoters);
     }
+
+    /** Whether the latest write succeeded. */
+    public boolean canWrite() {
+        return disk.equals("OK") || disk.equals("SLOW");
+    }
 }

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.ProofStatus;
+import dev.quorumvip.api.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +41,20 @@ final class ProofViews {
                         proof.leaseNeeded().isZero()
                                 ? null
                                 : proof.leaseNeeded().toMillis()));
+    }
+
+    /** The voters that answer but cannot write, if the others are no majority. */
+    static List<String> votersThatStopTheLog(List<MemberStatus> members) {
+        List<MemberStatus> voters =
+                members.stream().filter(member -> member.role() == Role.VOTER).toList();
+        List<String> unwritable = voters.stream()
+                .filter(voter -> voter.proof() != null && !voter.proof().canWrite())
+                .map(MemberStatus::name)
+                .toList();
+        long live = voters.stream()
+                .filter(voter -> Boolean.TRUE.equals(voter.live()))
+                .count();
+        return live - unwritable.size() > voters.size() / 2 ? List.of() : unwritable;
     }
 
     /** Whether the member is the distant one of the two: the voter can hold VIPs and names it, and the member cannot. */

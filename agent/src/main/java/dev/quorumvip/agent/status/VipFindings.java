@@ -71,9 +71,20 @@ public final class VipFindings {
         } else if (vip.state() == VipState.HELD && holder != null) {
             held(vip, holder.name());
         } else if (holder != null) {
-            add(vip, new VipTrouble.Moving(holder.name(), vip.state() == VipState.RELEASING));
+            add(
+                    vip,
+                    stranded(holder)
+                            .orElseGet(() -> new VipTrouble.Moving(holder.name(), vip.state() == VipState.RELEASING)));
         }
         unknownNames(vip);
+    }
+
+    private Optional<VipTrouble> stranded(HolderStatus holder) {
+        boolean silent =
+                members.stream().anyMatch(member -> member.id() == holder.id() && Boolean.FALSE.equals(member.live()));
+        return Optional.of(ProofViews.votersThatStopTheLog(members))
+                .filter(unwritable -> silent && !unwritable.isEmpty())
+                .map(unwritable -> new VipTrouble.Stranded(holder.name(), unwritable));
     }
 
     private void held(VipStatus vip, String holder) {

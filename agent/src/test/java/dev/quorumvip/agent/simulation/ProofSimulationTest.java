@@ -41,6 +41,21 @@ class ProofSimulationTest {
     }
 
     @Test
+    void aVipThatCannotFailOverIsCritical() {
+        CalmCluster cluster = formed(3, FailoverProfile.BALANCED);
+        cluster.machine(2).medium.fail(DiskState.FULL);
+        cluster.world.time.pass(SHOWS_WITHIN);
+        cluster.machine(0).kill();
+        cluster.world.time.pass(Duration.ofSeconds(5));
+        assertThat(cluster.views())
+                .hasSize(2)
+                .allSatisfy(view -> assertThat(CalmCluster.findings(view)).containsExactly("VIP_UNASSIGNED"));
+
+        cluster.machine(2).medium.repair();
+        assertThat(cluster.comesToServeWithout(0)).isTrue();
+    }
+
+    @Test
     void aSlowDiskCountsAndMovesNothing() {
         CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
         int entries = cluster.world.raft.log.lastIndex();
@@ -65,6 +80,27 @@ class ProofSimulationTest {
 
         assertThat(cluster.world.raft.log.lastIndex()).isEqualTo(entries);
         assertSurvives(cluster, 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FULL_DISK", "HUNG_DISK", "DISTANCE"})
+    void aSpareTakesTheVoteForGood(StatusTrial.Kind fault) {
+        CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
+        SimulatedMachine voter = cluster.world.machines().stream()
+                .filter(machine -> machine.number != 0 && cluster.state().isVoter(machine.node))
+                .findFirst()
+                .orElseThrow();
+        StatusTrial.cause(new StatusTrial.Fault(fault, voter.number, 0), cluster);
+        cluster.world.time.pass(SHOWS_WITHIN.multipliedBy(3));
+        assertThat(cluster.state().isVoter(voter.node)).isFalse();
+        assertThat(cluster.state().voters().orElseThrow().members()).hasSize(3);
+        assertSurvives(cluster, 1);
+
+        int entries = cluster.world.raft.log.lastIndex();
+        cluster.world.time.pass(SHOWS_WITHIN.multipliedBy(3));
+        assertThat(cluster.world.raft.log.lastIndex()).isEqualTo(entries);
+        cluster.machine(cluster.holder()).kill();
+        assertThat(cluster.comesToServeWithout(0)).isTrue();
     }
 
     @Test

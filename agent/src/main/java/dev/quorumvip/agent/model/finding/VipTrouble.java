@@ -17,6 +17,9 @@ public sealed interface VipTrouble {
 
     record Moving(String node, boolean away) implements VipTrouble {}
 
+    /** The holder is silent, and too few voters can write to record a failover. */
+    record Stranded(String holder, List<String> unwritable) implements VipTrouble {}
+
     /** @param own why the holder itself cannot serve the VIP */
     record Stays(String holder, Stay stay, Optional<Obstacle> own, Map<Obstacle, List<String>> others)
             implements VipTrouble {}

@@ -57,6 +57,7 @@ public final class MembershipController {
     private final Runnable lookAgain;
     private final OnlyVote onlyVote;
     private final OwnReconfiguration reconfiguration = new OwnReconfiguration();
+    private final FailingProofs failingProofs = new FailingProofs();
     private Optional<PortWatch> ports = Optional.empty();
     private Optional<VoterSet> votersSeen = Optional.empty();
     private long votersSeenAt;
@@ -346,14 +347,17 @@ public final class MembershipController {
                         unfit,
                         drained.isEmpty() || movesVotes(state) ? drained : Set.of(),
                         stopping.ifOneWaits(now))
-                .avoiding(avoided(state));
+                .avoiding(avoided(state, now));
         return nodes.withOnlyVoter(OnlyVote.best(state, nodes, peers, now).filter(any -> movesVotes(state)));
     }
 
     /** The members that should not vote if a spare can vote instead. */
-    private static Set<NodeId> avoided(ClusterState state) {
+    private Set<NodeId> avoided(ClusterState state, long now) {
+        Set<NodeId> failing = failingProofs.avoided(
+                state, peers.proofs(state.members().keySet(), now), peers.eligible(liveSpan, now), now);
         return state.members().values().stream()
-                .filter(member -> MemberLabels.isSet(member.labels(), MemberLabels.CORDONED))
+                .filter(member ->
+                        failing.contains(member.id()) || MemberLabels.isSet(member.labels(), MemberLabels.CORDONED))
                 .map(Member::id)
                 .collect(Collectors.toSet());
     }

@@ -38,6 +38,11 @@ final class VipSection {
                         ? FindingCode.VIP_PAUSED.of(are + " paused: there is no failover", commands.resume())
                         : FindingCode.VIP_UNASSIGNED.of(
                                 are + " on no machine: the virtual IP is paused", commands.resume());
+            case VipTrouble.Stranded(var holder, var unwritable) ->
+                FindingCode.VIP_UNASSIGNED.of(
+                        subject(vips, "does", "do") + " not fail over: the holder " + holder + " does not answer, and "
+                                + Names.nodes(unwritable) + " cannot write to disk",
+                        "repair the disk of " + Names.nodes(unwritable) + ", or start the agent on node " + holder);
             case VipTrouble.Moving(var node, var away) ->
                 FindingCode.VIP_MOVING.of(
                         are + (away ? " moving away from node " : " moving to node ") + node,

@@ -102,6 +102,7 @@ final class CatalogueSamples {
                 new VipTrouble.Paused(true),
                 new VipTrouble.Unassigned(Map.of()),
                 new VipTrouble.Unassigned(Map.of(Obstacle.NOT_LISTED, List.of("a"))),
+                new VipTrouble.Stranded("a", List.of("c")),
                 new VipTrouble.Moving("b", false),
                 new VipTrouble.Moving("a", true),
                 stays(TransitionReason.DRAINED, Stay.Reason.PAUSED, Map.of()),
