@@ -64,18 +64,13 @@
     <lint>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</lint>
     <!-- The checks that are off are matters of taste, or need Error Prone's own annotations. -->
     <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:CanonicalDuration:OFF -Xep:StringConcatToTextBlock:OFF -Xep:BadImport:OFF -Xep:AnnotateFormatMethod:OFF</checks>
-    <!-- An option that means nothing: with the checks it takes as long again, so only a run of all tests has them here. -->
-    <checks.of.tests>-XDchecks=none</checks.of.tests>
-    <!-- A commit: the formatter leaves out the files that are still as they were in it. -->
-    <format.since>NONE</format.since>
     <skipUnitTests>false</skipUnitTests>
     <!-- The second compiler takes more time than it saves where nothing is computed for long. -->
     <unit.compiler>-XX:TieredStopAtLevel=1</unit.compiler>
     <unit.forks>2</unit.forks>
     <skipITs>false</skipITs>
-    <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is left out of a quick run,
-         and "size" runs only when all tests do. -->
-    <it.groups>any() | none()</it.groups>
+    <!-- Integration tests by their JUnit tags; see CONTRIBUTING.md. The profile "thorough" runs all of them. -->
+    <it.groups>smoke</it.groups>
     <it.excludedGroups>thorough | kubernetes | size</it.excludedGroups>
   </properties>
 
@@ -363,7 +358,7 @@
 
   <profiles>
     <!-- What a build must pass besides its tests: Error Prone, NullAway and the formatter. They take longer than compiling,
-         so bin/build and bin/demo go without (-Dquick), and the test run has them. -->
+         so bin/build, bin/demo and a plain bin/test go without them. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -409,7 +404,7 @@
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>${lint}</arg>
-                    <arg>${checks.of.tests}</arg>
+                    <arg>${checks}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -420,7 +415,6 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
             <configuration>
-              <ratchetFrom>${format.since}</ratchetFrom>
               <java>
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>
@@ -468,11 +462,11 @@
         <maven.compiler.release>25</maven.compiler.release>
       </properties>
     </profile>
-    <!-- What bin/test has with its option "all". -->
+    <!-- All tests, whatever their tags. -->
     <profile>
       <id>thorough</id>
       <properties>
-        <checks.of.tests>${checks}</checks.of.tests>
+        <it.groups>any() | none()</it.groups>
         <it.excludedGroups>none</it.excludedGroups>
       </properties>
     </profile>

@@ -52,5 +52,6 @@ jobs:
         with:
           name: logs
           path: |
+            target/*.log
             e2e/target/e2e/**/*.log
             */target/*-reports/*.txt

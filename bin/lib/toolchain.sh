@@ -209,6 +209,11 @@ maven() {
 # Classes that are newer than this file were compiled without the static checks.
 UNCHECKED=$ROOT/target/unchecked
 
+mark_unchecked() {
+    mkdir -p "$ROOT/target"
+    [[ -e $UNCHECKED ]] || touch "$UNCHECKED"
+}
+
 # Reads Maven's output, and prints the progress. Debian's awk cannot do this, because it buffers its input.
 show_progress() {
     local line fetched=0 module='^\[INFO\] Building quorum-vip ?(.*) [^ ]+ +(\[[0-9]+/[0-9]+\])$'
@@ -225,21 +230,20 @@ show_progress() {
 # target/build.log. If the build fails, the errors are printed.
 quick_maven() {
     local log=$ROOT/target/build.log
-    mkdir -p "$ROOT/target"
     remove_other_builds
-    [[ -e $UNCHECKED ]] || touch "$UNCHECKED"
+    mark_unchecked
     (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C "-Dbuild.id=$(build_id)" -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | show_progress >&2 || {
         grep '^\[ERROR\]' "$log" | head -n 30 >&2
         die "the build failed; all that Maven said is in $log"
     }
 }
 
-# Removes the classes that quick_maven compiled, so that they are recompiled with the checks.
+# Removes the classes that were compiled without the checks, so that they are recompiled with them.
 check_what_was_not() {
     local target
     [[ -e $UNCHECKED ]] || return 0
     for target in "$ROOT"/*/target; do
-        if [[ -d $target/classes && -n $(find "$target/classes" -name '*.class' -newer "$UNCHECKED" -print -quit) ]]; then
+        if [[ -n $(find "$target"/{,test-}classes -name '*.class' -newer "$UNCHECKED" -print -quit 2> /dev/null) ]]; then
             rm -rf "$target"/{classes,test-classes,maven-status}
         fi
     done

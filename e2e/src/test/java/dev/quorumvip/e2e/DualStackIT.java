@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A VIP with an IPv4 and an IPv6 address: whatever befalls its holder, both go to one other node. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("smoke")
 class DualStackIT extends SharedClusterFixture {
     private static final String VIP6 = "fd00:77::50";
 

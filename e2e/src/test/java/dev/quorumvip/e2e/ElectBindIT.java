@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** With {@code --bind}: whatever happens, no two machines answer for the VIP. */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 @Tag("long")
+@Tag("smoke")
 class ElectBindIT extends ElectFixture {
 
     /** Twice as long as a session lives, and longer than any wait between attempts. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Electors decide, and what stands in for vip-manager follows: under faults of machines, of the application and of Consul. */
 @Tag("long")
+@Tag("smoke")
 class ElectIT extends ElectFixture {
 
     /** vip-manager's interval, an answer that it waits for in vain, and a loaded machine. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Agents stop, pause and die: only what a failed holder had moves. {@link DualStackIT} has every kind of fault. */
+@Tag("smoke")
 class FailoverIT extends SharedClusterFixture {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 

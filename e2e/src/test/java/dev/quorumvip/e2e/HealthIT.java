@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A VIP with an HTTP check: it is where the application is well. */
+@Tag("smoke")
 class HealthIT extends SharedClusterFixture {
     private static final int PORT = 8008;
     /** Three timeouts in a row take longer than the pauses of a busy machine. */

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * The fence in the kernel: armed, seen by everybody, there again when somebody took it away, kept after the agent has ended; and
  * what befalls machines that must not matter to it.
  */
+@Tag("smoke")
 class KernelFenceIT extends ClusterFixture {
     private static final String TABLE = "quorumvip_8800";
 

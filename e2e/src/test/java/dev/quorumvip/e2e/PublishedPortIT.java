@@ -4,7 +4,6 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static dev.quorumvip.e2e.probe.PublishedService.NAMED_PORT;
 import static dev.quorumvip.e2e.probe.PublishedService.PORT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.fault.Fault;
@@ -227,11 +226,6 @@ class PublishedPortIT extends ClusterFixture {
         assertThat(cluster.cli(member, "doctor").output()).containsPattern("OK +NAT rules +the kernel fence covers");
         Fault.TERMINATE.mend(cluster, member);
         awaitAllReady();
-    }
-
-    @Test
-    void ipvsIsFenced() {
-        abort("not tested: IPVS. It takes packets at local delivery, as the intercepted port does");
     }
 
     /** Starts clients on the segment, and returns when the holder has served each flow. */

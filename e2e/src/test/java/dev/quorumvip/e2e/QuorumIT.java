@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without a majority nobody serves; with one again, somebody does; and no restart founds a second cluster. */
+@Tag("smoke")
 class QuorumIT extends SharedClusterFixture {
     @Test
     void holderWithoutAQuorumFallsSilentUntilOneComesBack() throws Exception {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster without faults: the VIP is served by one node, and everybody says which. */
+@Tag("smoke")
 class ServingIT extends SharedClusterFixture {
     private static final ObjectMapper JSON = new ObjectMapper();
 

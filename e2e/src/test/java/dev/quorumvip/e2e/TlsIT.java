@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Agents with certificates: they form a cluster and keep the VIP, and have nothing to do with strangers. */
+@Tag("smoke")
 class TlsIT extends ClusterFixture {
     private static final TestCa STRANGER = TestCa.named("a stranger");
 
