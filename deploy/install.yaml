@@ -1840,6 +1840,14 @@ spec:
               reason: "FieldValueForbidden"
               rule: "!(has(self.interface) && self.interfaceBySubnet)"
           status:
+            default:
+              conditions:
+              - lastTransitionTime: "1970-01-01T00:00:00Z"
+                message: "no operator has processed this resource yet. If that lasts,\
+                  \ run: kubectl describe deployments,pods -A -l app.kubernetes.io/name=quorum-vip,app.kubernetes.io/component=operator"
+                reason: "Pending"
+                status: "Unknown"
+                type: "Ready"
             description: "The observed state of the virtual IP. Values that cannot\
               \ currently be confirmed are omitted."
             properties:

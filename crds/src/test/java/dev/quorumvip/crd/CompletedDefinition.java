@@ -27,6 +27,7 @@ import java.util.Objects;
  *   <li>Columns in the order of {@link Words#columns}; the generator sorts them by path.
  *   <li>No {@code priority: 0}. The API server drops it, so a second field manager would get a conflict.
  *   <li>The label by which the policy in {@code deploy/install.yaml} recognizes it.
+ *   <li>A VirtualIP's status before an operator has written one, as in the Gateway API.
  *   <li>The schemas of a pool's template, which are those of a VirtualIP's spec.
  *   <li>That there must be a spec, and what the whole is about.
  * </ul>
@@ -77,6 +78,15 @@ final class CompletedDefinition {
     private static final String VIRTUAL_IPS = "virtualips.quorumvip.io-v1.yml";
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
+    private static final String WITHOUT_OPERATOR = """
+            conditions:
+            - lastTransitionTime: "1970-01-01T00:00:00Z"
+              message: "no operator has processed this resource yet. If that lasts, run: kubectl describe deployments,pods -A -l app.kubernetes.io/name=quorum-vip,app.kubernetes.io/component=operator"
+              reason: Pending
+              status: Unknown
+              type: Ready
+            """;
+
     private static final String HEADER =
             "# Generated from the Java types in crds/ (docs/adr/0019-the-virtualip-resource.md)."
                     + " Change those instead.\n";
@@ -96,6 +106,11 @@ final class CompletedDefinition {
         Words words =
                 Objects.requireNonNull(WORDS.get(definition.getSpec().getNames().getKind()));
         definition.getSpec().getVersions().forEach(version -> complete(version, words));
+        if (file.equals(VIRTUAL_IPS)) {
+            JSONSchemaProps root =
+                    definition.getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema();
+            field(root, "status").setDefault(YAML.unmarshal(WITHOUT_OPERATOR, JsonNode.class));
+        }
         return HEADER + YAML.asYaml(definition).replaceFirst("^---\n", "");
     }
 

@@ -247,7 +247,12 @@ class VirtualIPIT {
         vip.setStatus(status());
 
         KUBE.admin().resource(vip).update();
-        assertThat(stored().getStatus()).isNull();
+        assertThat(stored().getStatus().holder()).isNull();
+        assertThat(stored().getStatus().conditions()).singleElement().satisfies(ready -> {
+            assertThat(ready.getStatus()).isEqualTo("Unknown");
+            String advice = ready.getMessage().replaceFirst("no operator .* run: kubectl ", "");
+            KUBE.server().kubectl().run(advice.split(" ", -1));
+        });
 
         KUBE.admin().resource(stored()).editStatus(now -> {
             now.setStatus(status());

@@ -70,6 +70,8 @@ public final class Conditions {
         for (String type : types) {
             Word word = words.getOrDefault(type, Word.unknown("Pending", ""));
             String since = Optional.ofNullable(known.get(type))
+                    // The CRD's default condition has no generation, and no real time.
+                    .filter(condition -> condition.getObservedGeneration() != null)
                     .filter(condition -> word.status().equals(condition.getStatus()))
                     .map(Condition::getLastTransitionTime)
                     .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());
