@@ -24,7 +24,7 @@ public final class RecoveryClient {
 
     /**
      * Replaces the cluster with a new one, whose only member is this agent. The agent restarts in place after it has
-     * answered. Repeating the call changes nothing, and gives the same answer.
+     * answered. Repeating the call changes nothing. Its answer differs only if another machine's recovery has won since.
      *
      * @throws AgentCallException with the reason {@code MAJORITY_ANSWERS} if the cluster is not lost
      */

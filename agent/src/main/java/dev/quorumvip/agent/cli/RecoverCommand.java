@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import java.util.function.Predicate;
 import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MembershipState;
@@ -32,8 +33,8 @@ import picocli.CommandLine.Option;
             "Recover a cluster that has permanently lost the majority of its voters.",
             "First switch off the lost machines. Then run the command on one surviving machine whose agent is "
                     + "running. That machine creates a new cluster with the same virtual IPs. It checks that each "
-                    + "address is free before using it. If a majority of the voters still "
-                    + "answers, the command fails."
+                    + "address is free before using it. The command fails if a majority of the voters still answers, "
+                    + "or if a member shows signs of life without answering, such as another cluster secret."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -105,7 +106,13 @@ final class RecoverCommand extends PrintingCommand {
         RecoveryPlan plan = SlowAgent.call(recovery::plan);
         String refusal = plan.refusal();
         if (refusal != null) {
-            throw new CommandFailedException(refusal);
+            String replaced = plan.recoveredFrom();
+            if (dryRun || replaced == null || !plan.members().isEmpty()) {
+                throw new CommandFailedException(refusal);
+            }
+            print("this machine has already replaced cluster " + replaced + ". Waiting for that recovery to finish");
+            finish(agent, new Recovered(Objects.requireNonNull(plan.clusterId()), replaced), plan.vips());
+            return;
         }
         print(Terminal.coloured(describe(plan)) + "\n");
         if (dryRun) {
@@ -113,18 +120,49 @@ final class RecoverCommand extends PrintingCommand {
             return;
         }
         confirm();
+        String own = SlowAgent.call(() -> standing(agent)).node().clusterAddress();
         Recovered recovered = SlowAgent.call(() -> recovery.recover(Objects.requireNonNull(plan.clusterId())));
+        if (recovered.founder() != null && !recovered.founder().equals(own)) {
+            throw lostTo(recovered);
+        }
         print("founding cluster " + recovered.clusterId());
-        awaitMember(agent, recovered);
-        if (!Answers.await(() -> names(vips(agent)).containsAll(plan.vips()), MEMBER_WITHIN, ASK_AGAIN)) {
+        finish(agent, recovered, plan.vips());
+    }
+
+    private void finish(AgentClient agent, Recovered recovered, List<String> kept) throws AgentCallException {
+        awaitMember(recovered, () -> {
+            requireInForce(agent, recovered);
+            return isMember(agent, recovered.clusterId()::equals);
+        });
+        Answers.Question restored = () -> {
+            requireInForce(agent, recovered);
+            return names(vips(agent)).containsAll(kept);
+        };
+        if (!Answers.await(restored, MEMBER_WITHIN, ASK_AGAIN)) {
             throw new CommandFailedException("not all virtual IPs were restored: see the agent's log");
         }
         // The table below says why if one stays without a holder.
         Answers.await(() -> vips(agent).stream().allMatch(vip -> vip.state() == VipState.HELD), HELD_WITHIN, ASK_AGAIN);
+ requireInForce(agent, recovered);
         print("\n" + Terminal.coloured(Answers.vips(agent, Instant.now())) + "\n");
         print("The cluster is recovered. This machine is its only voter, so the cluster cannot survive a "
                 + "failure yet.\nOn each former member that is still usable:  quorumvip recover --rejoin\nTo "
                 + "add a new machine:                        quorumvip members add");
+    }
+
+    /** Repeats the request, which changes nothing, and names the newest successor of the lost cluster. */
+    private static void requireInForce(AgentClient agent, Recovered own) throws AgentCallException {
+        Recovered newest = SlowAgent.call(() -> new RecoveryClient(agent).recover(own.formerClusterId()));
+        if (!newest.clusterId().equals(own.clusterId())) {
+            throw lostTo(newest);
+        }
+    }
+
+    private static CommandFailedException lostTo(Recovered winner) {
+        return new CommandFailedException(
+                (winner.founder() == null ? "another machine" : "the machine at " + winner.founder())
+                        + " has also recovered the cluster, and its new cluster " + winner.clusterId()
+                        + " is the one in use. This machine holds no virtual IPs. Run 'quorumvip recover --rejoin' here");
     }
 
     private static String describe(RecoveryPlan plan) {
@@ -162,8 +200,10 @@ final class RecoverCommand extends PrintingCommand {
         Optional<SortedMap<String, VipSpec>> own = definitions(agent);
         Recovered recovered = SlowAgent.call(new RecoveryClient(agent)::rejoin);
         Optional.ofNullable(recovered.saved()).map(ResetCommand::describe).ifPresent(this::print);
-        awaitMember(agent, recovered);
-        print("this machine is a member of the recovered cluster " + recovered.clusterId());
+        // If a later recovery wins meanwhile, the agent joins that cluster instead.
+        awaitMember(recovered, () -> isMember(agent, id -> !id.equals(recovered.formerClusterId())));
+        print("this machine is a member of the recovered cluster "
+                + SlowAgent.call(() -> standing(agent)).clusterId());
         if (own.isPresent()) {
             definitions(agent).ifPresent(kept -> warnOfDiscarded(own.get(), kept));
         }
@@ -201,8 +241,18 @@ final class RecoverCommand extends PrintingCommand {
                                 + differences));
     }
 
-    private static void awaitMember(AgentClient agent, Recovered recovered) throws AgentCallException {
-        if (!Answers.await(() -> isMember(agent, recovered), MEMBER_WITHIN, ASK_AGAIN)) {
+    private static void awaitMember(Recovered recovered, Answers.Question isMember) throws AgentCallException {
+        Answers.Question acrossRestart = () -> {
+            try {
+                return isMember.answeredYes();
+            } catch (AgentCallException e) {
+                if (e.kind() == AgentCallException.Kind.INTERRUPTED) {
+                    throw e;
+                }
+                return false;
+            }
+        };
+        if (!Answers.await(acrossRestart, MEMBER_WITHIN, ASK_AGAIN)) {
             throw new CommandFailedException(
                     "the recovery is not complete: this machine is not a member of the new cluster "
                             + recovered.clusterId()
@@ -211,25 +261,16 @@ final class RecoverCommand extends PrintingCommand {
         }
     }
 
-    private static boolean isMember(AgentClient agent, Recovered recovered) throws AgentCallException {
-        try {
-            ClusterStanding standing = agent.get("/v1/cluster", ClusterStanding.class);
-            if (!recovered.clusterId().equals(standing.clusterId())) {
-                return false;
-            }
-            if (standing.state() == MembershipState.REMOVED) {
-                throw new CommandFailedException(
-                        "another machine has also recovered the cluster, and its new cluster is now in use: see "
-                                + "'quorumvip status'");
-            }
-            return standing.state() == MembershipState.MEMBER
-                    && standing.quorum().state() == QuorumState.CONFIRMED;
-        } catch (AgentCallException e) {
-            if (e.kind() == AgentCallException.Kind.INTERRUPTED) {
-                throw e;
-            }
-            return false; // The agent restarts.
-        }
+    private static boolean isMember(AgentClient agent, Predicate<String> cluster) throws AgentCallException {
+        ClusterStanding standing = standing(agent);
+        return standing.clusterId() != null
+                && cluster.test(standing.clusterId())
+                && standing.state() == MembershipState.MEMBER
+                && standing.quorum().state() == QuorumState.CONFIRMED;
+    }
+
+    private static ClusterStanding standing(AgentClient agent) throws AgentCallException {
+        return agent.get("/v1/cluster", ClusterStanding.class);
     }
 
     private static List<VipStatus> vips(AgentClient agent) throws AgentCallException {

@@ -69,6 +69,11 @@ final class AdministeredCluster {
     /** Addresses for which a host outside the cluster answers. */
     final Set<InetAddress> strangers = new HashSet<>();
 
+    /** Only surveys notice these two faults. A test also cuts the machines off. */
+    final Set<SimulatedMachine> withOtherSecret = new HashSet<>();
+
+    final Set<SimulatedMachine> withoutAddress = new HashSet<>();
+
     private final VipAddress vip;
     private Set<SimulatedMachine> cutOff = Set.of();
     private @Nullable SimulatedMachine founder;

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
+import java.util.concurrent.CompletableFuture;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -42,6 +44,11 @@ final class RecoveryMachine {
 
     /** No datagram reaches it or leaves it. Probes do. */
     boolean cutOff;
+
+    /** Whether the others notice that they are {@link #cutOff} from it by a secret, or only for UDP. */
+    boolean hasOtherSecret;
+
+    boolean passesTcp;
 
     private final RecoverySimulation world;
     private final long wallClockOffset;
@@ -151,7 +158,7 @@ final class RecoveryMachine {
     }
 
     /** One run of the agent. */
-    private final class Life implements RecoveryProtocol.Host {
+    private final class Life implements RecoveryProtocol.Host, SurveyProbes {
         private final long startedAt = world.time.now();
         private final AgentLoop loop = new AgentLoop("never started", world.time::now, e -> {
             throw new AssertionError(e);
@@ -250,6 +257,35 @@ final class RecoveryMachine {
         @Override
         public Optional<UUID> clusterId() {
             return Optional.of(cluster);
+        }
+
+        @Override
+        public SurveyProbes probes() {
+            return this;
+        }
+
+        @Override
+        public boolean hasOtherSecret(ClusterAddress member) {
+            return hasOtherSecret && world.runs(member) && world.sabotage != RecoverySabotage.OTHER_SECRET_IS_IGNORED;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> accepts(ClusterAddress member) {
+            return CompletableFuture.completedFuture(
+                    passesTcp && world.runs(member) && world.sabotage != RecoverySabotage.TCP_IS_IGNORED);
+        }
+
+        @Override
+        public CompletableFuture<Boolean> hasOwnAddress() {
+            return CompletableFuture.completedFuture(true);
+        }
+
+        @Override
+        public void askState(ClusterAddress member) {}
+
+        @Override
+        public boolean isLost(ClusterAddress member) {
+            return false;
         }
 
         @Override

@@ -5,6 +5,9 @@ enum RecoverySabotage {
     NONE,
     /** A survivor sees neither answers nor its own quorum. */
     MAJORITY_IS_NOT_SEEN,
+    /** Members whose datagrams cannot be read count as lost, as in 0.4.0. */
+    OTHER_SECRET_IS_IGNORED,
+    TCP_IS_IGNORED,
     FOUNDER_DOES_NOT_WAIT,
     ADDRESS_IS_NOT_PROBED,
     NOTICES_ARE_LOST,

@@ -63,8 +63,9 @@ final class RecoverySimulation {
         // Also while the agents start, when none has a lease yet.
         pass(2_000);
         recoverOn(order.getFirst());
+        recoverBesideSignsOfLife(order.getLast());
         if (probesAreAnswered) {
-            recoverWhileCutOff(order);
+ recoverWhileCutOff(order);
         } else {
             loseMajority(order);
             comeBack();
@@ -102,6 +103,22 @@ final class RecoverySimulation {
                 || !machines.stream().allMatch(m -> m.isRetired() || (m.isFounder() && m.serves()))) {
             throw new NotInPlaceError(describe());
         }
+    }
+
+    /** The others run and serve, but this machine cannot read their datagrams. The recovery must be refused. */
+    private void recoverBesideSignsOfLife(RecoveryMachine alone) {
+        alone.cutOff = true;
+        alone.hasOtherSecret = random.nextBoolean();
+        alone.passesTcp = !alone.hasOtherSecret;
+        recoverOn(alone);
+        time.pass(lease.plusSeconds(3));
+        alone.cutOff = false;
+        alone.hasOtherSecret = false;
+        alone.passesTcp = false;
+    }
+
+    boolean runs(ClusterAddress address) {
+        return machines.get(addresses().indexOf(address)).runs();
     }
 
     /** The administrator is wrong: the others run, and one of them serves. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.node.Node;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -250,6 +251,11 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     public boolean raftPortsAreOpen() {
         return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM
                 && Objects.requireNonNull(node).raftPortsAreOpen();
+    }
+
+    @Override
+    public SurveyProbes probes() {
+        return new SimulatedProbes(cluster, machine);
     }
 
     @Override

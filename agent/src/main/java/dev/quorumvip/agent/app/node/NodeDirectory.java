@@ -144,7 +144,8 @@ final class NodeDirectory implements NodeStart.Directory {
                             + data.lastAddress().or(data::birthplace).orElseThrow()
                             + ", but this agent is configured for "
                             + config.bindCluster()
-                            + ": the directory was copied, or this machine's address has changed",
+                            + ": the directory was copied, or this machine's address has changed. In that case, run "
+                            + "'quorumvip members readdress' instead of the following",
                     data.path());
         }
         if (data.knows(here)) {

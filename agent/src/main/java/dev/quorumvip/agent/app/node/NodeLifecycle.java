@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.Assembly;
@@ -61,6 +62,7 @@ final class NodeLifecycle implements NodeHost {
 
     private final Executor writer = singleThread("recovery");
     private final NewestDefinitions newest;
+    private final SurveyProbes probes;
 
     private final Node node;
     private final RaftPeerSupervisor raft;
@@ -88,6 +90,7 @@ final class NodeLifecycle implements NodeHost {
                 data.raftDirectory(),
                 data::savedDefinitions,
                 singleThread("definitions"));
+        this.probes = new MachineProbes(config.bindCluster(), setup);
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
         this.node = new Node(assembly, settings, setup, random, this, this::leaderAnswered);
@@ -221,6 +224,11 @@ final class NodeLifecycle implements NodeHost {
     @Override
     public boolean raftPortsAreOpen() {
         return node.raftPortsAreOpen();
+    }
+
+    @Override
+    public SurveyProbes probes() {
+        return probes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.host;
 
+import java.net.SocketException;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
@@ -42,9 +43,15 @@ public record OwnAddress(InetAddress ip, FramePorts ports) {
      * copied machine would use the original's address.
      */
     public void requireHere() throws IOException {
-        if (!ip.isLoopbackAddress() && NetworkInterface.getByInetAddress(ip) == null) {
-            throw new IOException("no interface of this machine has " + ip.getHostAddress());
+        if (!isHere(ip)) {
+            throw new IOException("no interface of this machine has " + ip.getHostAddress()
+                    + ". If this member's address has changed, run 'quorumvip members readdress'");
         }
+    }
+
+    /** Whether an interface of this machine has the address. All of 127.0.0.0/8 counts. */
+    public static boolean isHere(InetAddress ip) throws SocketException {
+        return ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null;
     }
 
     /** Probes whether another machine has the address too. Empty if none answers or no probe can be sent. */

@@ -33,5 +33,8 @@ public sealed interface Denial {
 
     record VotersAnswer(long answering, int voters) implements Denial {}
 
+    /** The cluster may be working: see {@link Outage#hidesCluster}. */
+    record ClusterHidden(Outage outage) implements Denial {}
+
     record FounderSilent(ClusterAddress founder) implements Denial {}
 }

@@ -6,7 +6,7 @@ import java.util.List;
  * Why a member cannot commit changes. Determines both the advice in the status and the answer to a recovery request.
  *
  * @param answering the names of the voters that answer, sorted
- * @param silent the names of the voters that do not answer, sorted; for {@link Kind#STALLED}, of all such members
+ * @param silent the names of the voters that do not answer, sorted; for {@link Kind#STALLED}, of all such members; for {@link Kind#OTHER_SECRET} and {@link Kind#TCP_ONLY}, of those that are known to run
  */
 public record Outage(Kind kind, List<String> answering, List<String> silent) {
     public enum Kind {
@@ -22,7 +22,13 @@ public record Outage(Kind kind, List<String> answering, List<String> silent) {
          * A majority of the voters answers but elects no leader, because the Raft group differs from the membership that they
          * know.
          */
-        STALLED
+        STALLED,
+        /** Members run with another cluster secret. They may have a quorum, and could not be told of a recovery. */
+        OTHER_SECRET,
+        /** Voters accept TCP connections, but no datagram of theirs can be read. They too may have a quorum. */
+        TCP_ONLY,
+        /** This machine no longer has its cluster address, so no member can answer it. */
+        ADDRESS_LOST
     }
 
     public boolean allowsRecovery() {
@@ -31,6 +37,11 @@ public record Outage(Kind kind, List<String> answering, List<String> silent) {
 
     /** Whether the status should explain the outage. Voters that appear to be electing may in fact need a silent voter. */
     public boolean isExplained() {
-        return allowsRecovery() || (kind == Kind.ELECTING && !silent.isEmpty());
+        return allowsRecovery() || hidesCluster() || (kind == Kind.ELECTING && !silent.isEmpty());
+    }
+
+    /** Whether a known fault keeps this node from hearing members that may well be working. */
+    public boolean hidesCluster() {
+        return kind == Kind.OTHER_SECRET || kind == Kind.TCP_ONLY || kind == Kind.ADDRESS_LOST;
     }
 }

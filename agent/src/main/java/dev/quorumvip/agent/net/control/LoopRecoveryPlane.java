@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.control;
 
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
@@ -118,7 +119,9 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                     : restartUnless(protocol.recover(
                             survey, own, UUID.randomUUID(), parts.wallClock().millis()))));
         }
-        return new Recovered(written().successor().id().toString(), clusterId.toString());
+        RecoveredCluster successor = written().successor();
+        return new Recovered(
+                successor.id().toString(), clusterId.toString(), null, successor.founder().toString());
     }
 
     @Override
@@ -127,6 +130,9 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             MemberSurvey survey = await(loop.askForLater(protocol::survey));
             SavedDefinitions own = definitions(survey);
             refuse(onLoop(() -> restartUnless(protocol.rejoin(survey, own))));
+        } else if (onLoop(recovery::awaitsRejoin)) {
+            MemberSurvey survey = await(loop.askForLater(protocol::surveySuccessor));
+            refuse(await(loop.askForLater(() -> recovery.joinSuccessor(survey))));
         } else if (!onLoop(this::hasRejoined)) {
             throw new ConflictException(
                     "clusterId",
@@ -143,7 +149,8 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                         .filter(next -> !next.founds())
                         .flatMap(next ->
                                 FormerVips.describe(dataDirectory, new NodeId(next.former()), next.definitions()))
-                        .orElse(null));
+.orElse(null),
+ record.successor().founder().toString());
     }
 
     private boolean hasRejoined() {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -54,6 +55,8 @@ public interface NodeHost {
 
     /** False if a running member's Raft port is known to be blocked. */
     boolean raftPortsAreOpen();
+
+    SurveyProbes probes();
 
     /** Records that the cluster has at least this feature level. */
     void levelSeen(FeatureLevel level);

@@ -1,5 +1,10 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
@@ -138,6 +143,36 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     @Override
     public boolean raftPortsAreOpen() {
         return host.raftPortsAreOpen();
+    }
+
+    @Override
+    public SurveyProbes probes() {
+        return host.probes();
+    }
+
+    /** Whatever the feature level is: a node that has lost its log does not know it, and an older agent drops the request. */
+    @Override
+    public void askState(ClusterAddress member) {
+        var unused = node.askState(member, FeatureLevel.FOURTH.value());
+    }
+
+    @Override
+    public boolean isLost(ClusterAddress member) {
+        return node.stateAt(member).filter(answer -> answer.state().isLost()).isPresent();
+    }
+
+    /** Whether this is the new node of a machine whose cluster was replaced, and it waits for an instruction. */
+    public boolean awaitsRejoin() {
+        return node.clusterId().isEmpty() && protocol.record().isPresent() && pending().isEmpty();
+    }
+
+    /** Instructs a node that {@link #awaitsRejoin} to join the surveyed successor. Completes with the reason for a refusal. */
+    public CompletableFuture<Optional<Denial>> joinSuccessor(MemberSurvey survey) {
+        Optional<Denial> refusal = protocol.refusalToRejoin(survey);
+        return refusal.isPresent()
+                ? CompletableFuture.completedFuture(refusal)
+                : node.instruct(new Instruction.Join(
+                        List.of(protocol.record().orElseThrow().successor().founder())));
     }
 
     /** Whether no majority has answered for that long, nor does now. */

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.quorum.recovery;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -26,6 +28,11 @@ public final class MemberSurvey {
 
     /** The voters' ids, as far as they are known. */
     private final Map<ClusterAddress, NodeId> voterIds = new HashMap<>();
+
+    /** The voters whose cluster port has accepted a TCP connection. */
+    private final Set<ClusterAddress> accepting = new HashSet<>();
+
+    private boolean addressLost;
 
     MemberSurvey(UUID clusterId, NodeId node, ClusterAddress self) {
         this.clusterId = clusterId;
@@ -81,6 +88,25 @@ public final class MemberSurvey {
         heard(sender, from);
         answers.put(from, answer);
         answer.voters().ifPresent(this::addVoters);
+    }
+
+    void accepted(ClusterAddress voter) {
+        accepting.add(voter);
+    }
+
+    /** The voters that accept TCP connections, and from which no datagram of the cluster has arrived. */
+    List<ClusterAddress> reachedByTcpOnly() {
+        return members.stream()
+                .filter(member -> accepting.contains(member) && !reaches(member))
+                .toList();
+    }
+
+    void ownAddressIsLost() {
+        addressLost = true;
+    }
+
+    boolean isOwnAddressLost() {
+        return addressLost;
     }
 
     /** All members except this node. */

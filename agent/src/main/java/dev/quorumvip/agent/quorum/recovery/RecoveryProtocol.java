@@ -81,6 +81,14 @@ public final class RecoveryProtocol {
 
         Optional<VoterSet> voters();
 
+        SurveyProbes probes();
+
+        /** Asks the agent at that address for its state. */
+        void askState(ClusterAddress member);
+
+        /** Whether that agent has recently answered that it can never be this cluster's member again. */
+        boolean isLost(ClusterAddress member);
+
         /** The voters' addresses in the data directory, which are known before {@link #voters} are. */
         List<ClusterAddress> contacts();
 
@@ -103,6 +111,7 @@ public final class RecoveryProtocol {
     private final Outbox outbox;
     private final Host host;
     private final RetirementNotices notices;
+    private final SilenceCheck signs;
     private final List<MemberSurvey> surveys = new ArrayList<>();
     private boolean watching;
     private boolean wasAsked;
@@ -130,6 +139,7 @@ public final class RecoveryProtocol {
         this.record = record;
         this.host = host;
         this.notices = new RetirementNotices(self, address, loop, outbox);
+        this.signs = new SilenceCheck(loop, host);
     }
 
     /** Resumes notifying the members of replaced clusters. */
@@ -156,7 +166,7 @@ public final class RecoveryProtocol {
             loop.whenAwakeAfter(LOOK_AGAIN, this::watch);
             return;
         }
-        loop.whenDone(survey(this::askWatched), (survey, failure) -> {
+        loop.whenDone(survey(target().orElseThrow(), this::askWatched), (survey, failure) -> {
             if (latest.filter(before -> !hasNewcomer(survey, before)).isEmpty()) {
                 unchangedSince = now;
             }
@@ -200,11 +210,21 @@ public final class RecoveryProtocol {
         return latest.filter(any -> hasOutage()).map(survey -> {
             Outage.Kind kind = kindOf(survey);
             List<ClusterAddress> needed = kind == Outage.Kind.STALLED ? watched(survey) : survey.voters();
-            return new Outage(
-                    kind,
-                    names(survey.voters().stream().filter(survey::answers), survey),
-                    names(needed.stream().filter(member -> !survey.answers(member)), survey));
+            Outage seen = outage(kind, needed, survey);
+            return seen.allowsRecovery() ? hidden(survey).orElse(seen) : seen;
         });
+    }
+
+    private Outage outage(Outage.Kind kind, List<ClusterAddress> needed, MemberSurvey survey) {
+        return new Outage(
+                kind,
+                names(survey.voters().stream().filter(survey::answers), survey),
+                names(needed.stream().filter(member -> !survey.answers(member)), survey));
+    }
+
+    /** Why a cluster that seems lost may be working. */
+    private Optional<Outage> hidden(MemberSurvey survey) {
+        return signs.in(survey).map(sign -> outage(sign.kind(), sign.members(), survey));
     }
 
     private List<String> names(Stream<ClusterAddress> members, MemberSurvey survey) {
@@ -334,11 +354,16 @@ public final class RecoveryProtocol {
 
     /** Surveys the members of {@link #target}, which must exist, for several rounds. */
     public CompletableFuture<MemberSurvey> survey() {
-        return survey(this::askAll);
+        return survey(target().orElseThrow(), this::askAll);
     }
 
-    private CompletableFuture<MemberSurvey> survey(Consumer<MemberSurvey> round) {
-        MemberSurvey survey = newSurvey(target().orElseThrow());
+    /** Surveys the newest cluster in {@link #record}, which must exist. For a node that belongs to no cluster. */
+    public CompletableFuture<MemberSurvey> surveySuccessor() {
+        return survey(record.orElseThrow().successor().id(), this::askAll);
+    }
+
+    private CompletableFuture<MemberSurvey> survey(UUID clusterId, Consumer<MemberSurvey> round) {
+ MemberSurvey survey = newSurvey(clusterId);
         surveys.add(survey);
         CompletableFuture<MemberSurvey> done = new CompletableFuture<>();
         ask(survey, round, SURVEY_ROUNDS, done);
@@ -378,6 +403,10 @@ public final class RecoveryProtocol {
             return;
         }
         round.accept(survey);
+        if (roundsLeft == SURVEY_ROUNDS - 1) {
+            signs.probe(survey);
+        }
+        signs.askStates(survey);
         loop.after(BETWEEN_ROUNDS, () -> ask(survey, round, roundsLeft - 1, done));
     }
 
@@ -400,7 +429,9 @@ public final class RecoveryProtocol {
             return Optional.of(Denial.Plain.JUST_RECOVERED);
         }
         if (replacedBy().isPresent()) {
-            return survey.anyReached().map(Denial.SuccessorAnswers::new);
+            return survey.anyReached()
+                    .<Denial>map(Denial.SuccessorAnswers::new)
+                    .or(() -> hidden(survey).map(Denial.ClusterHidden::new));
         }
         if (host.wasRemoved()) {
             return Optional.of(Denial.Plain.RECOVERY_ON_REMOVED_NODE);
@@ -415,7 +446,8 @@ public final class RecoveryProtocol {
             case ELECTING ->
                 Optional.of(new Denial.VotersAnswer(
                         survey.answeringVoters(), survey.voters().size()));
-            case NO_MAJORITY, STALLED -> Optional.empty();
+            case NO_MAJORITY, STALLED, OTHER_SECRET, TCP_ONLY, ADDRESS_LOST ->
+ hidden(survey).map(Denial.ClusterHidden::new);
         };
     }
 
@@ -437,6 +469,16 @@ public final class RecoveryProtocol {
 
     /** Records that a new node joins the surveyed successor. Once that is {@link #onDisk}, the agent must restart. */
     public Optional<Denial> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
+        Optional<Denial> refusal = refusalToRejoin(survey);
+        if (refusal.isEmpty()) {
+            write(record.orElseThrow()
+                    .withNext(Optional.of(new NextNode(self.value(), false, 0, definitions.forItsLevel()))));
+        }
+        return refusal;
+    }
+
+    /** Why this machine cannot join the surveyed successor now; empty if it can. */
+    public Optional<Denial> refusalToRejoin(MemberSurvey survey) {
         RecoveryRecord known = record.orElseThrow();
         if (!known.successor().id().equals(survey.clusterId())
                 || known.next().filter(NextNode::founds).isPresent()) {
@@ -445,8 +487,7 @@ public final class RecoveryProtocol {
         if (!survey.reaches(known.successor().founder())) {
             return Optional.of(new Denial.FounderSilent(known.successor().founder()));
         }
-        write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions.forItsLevel()))));
-        return Optional.empty();
+ return Optional.empty();
     }
 
     /** Records that the new node has migrated everything to the successor cluster. */

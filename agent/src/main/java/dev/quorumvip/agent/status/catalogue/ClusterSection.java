@@ -87,7 +87,7 @@ final class ClusterSection {
                         .about(member);
             case Diagnostic.NoQuorumThoughRunning(var node, var outage, var running) ->
                 FindingCode.NO_QUORUM
-                        .of(noQuorum(node, outage).cause(), PeerText.advice(outage, running))
+                        .of(noQuorum(node, outage).cause(), outage.hidesCluster() ? advice(outage) : PeerText.advice(outage, running))
                         .about(node);
             case Diagnostic.JoinerOfOtherCluster(var node, var address) ->
                 FindingCode.JOIN_BLOCKED.of(
@@ -132,10 +132,18 @@ final class ClusterSection {
     }
 
     private static Finding noQuorum(String node, Outage outage) {
+        return FindingCode.NO_QUORUM.of(node + " has no quorum: " + cause(outage), advice(outage));
+    }
+
+    static String cause(Outage outage) {
         List<String> silent = outage.silent();
         String missing = silent.isEmpty() ? "" : "; " + Names.with(silent, "does", "do") + " not answer";
         int voters = outage.answering().size() + silent.size();
-        String cause = switch (outage.kind()) {
+        return switch (outage.kind()) {
+            case OTHER_SECRET -> Names.with(silent, "runs", "run") + " with another cluster secret";
+            case TCP_ONLY ->
+                Names.with(silent, "accepts", "accept") + " TCP connections on the cluster port, but no UDP answer arrives";
+            case ADDRESS_LOST -> "this machine no longer has its cluster address";
             case ELECTING, QUORUM_ELSEWHERE -> "a majority of the voters answers, but has no leader" + missing;
             case STALLED -> "a majority of the voters answers, but elects no leader and accepts no change" + missing;
             case NO_MAJORITY ->
@@ -144,15 +152,22 @@ final class ClusterSection {
                         : "it reaches " + outage.answering().size() + " of " + voters + " voters and needs "
                                 + (voters / 2 + 1) + missing;
         };
-        return FindingCode.NO_QUORUM.of(node + " has no quorum: " + cause, advice(outage));
-    }
-
-    private static String advice(Outage outage) {
-        if (!outage.allowsRecovery()) {
-            return "if this persists, start the agents on those machines, and check that the voters' cluster ports are open. Then run 'quorumvip status' on a voter";
         }
-        return outage.silent().isEmpty()
-                ? "check the disks and the logs of the voters. If that shows no cause, run 'quorumvip recover'"
-                : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'";
+
+    static String advice(Outage outage) {
+        return switch (outage.kind()) {
+            case OTHER_SECRET ->
+                "give all agents the same secret with cluster-secret-file. If the secret was changed while this machine was off, copy it here and restart the agent. Stop any agent that must not return, and wait 30 s";
+            case TCP_ONLY ->
+                "open the cluster port for UDP in both directions, and check that those agents do not hang. Stop any agent that must not return";
+            case ADDRESS_LOST ->
+                "restore the address, or run 'quorumvip members readdress' as root on this machine to use its new address";
+            case ELECTING, QUORUM_ELSEWHERE ->
+                "if this persists, start the agents on those machines, and check that the voters' cluster ports are open. Then run 'quorumvip status' on a voter";
+            case NO_MAJORITY, STALLED ->
+                outage.silent().isEmpty()
+                        ? "check the disks and the logs of the voters. If that shows no cause, run 'quorumvip recover'"
+                        : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'";
+        };
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FakeRecoveryPlane implements RecoveryPlane {
     public static final UUID LOST = new UUID(1, 1);
 
-    public final List<UUID> recovered = new CopyOnWriteArrayList<>();
+    public final CopyOnWriteArrayList<UUID> recovered = new CopyOnWriteArrayList<>();
     public volatile boolean majorityAnswers;
     public volatile Runnable onRejoin = () -> {};
 
@@ -43,7 +43,7 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId", ProblemReason.MAJORITY_ANSWERS, "a majority of the voters answers");
         }
-        recovered.add(clusterId);
+        recovered.addIfAbsent(clusterId);
         return new Recovered(successor, LOST.toString());
     }
 

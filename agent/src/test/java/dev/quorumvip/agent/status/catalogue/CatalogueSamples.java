@@ -83,6 +83,8 @@ final class CatalogueSamples {
         Stream.of(PeerState.values())
                 .forEach(state -> all.add(new Diagnostic.MemberRuns("b", ADDRESS.toString(), state)));
         all.add(new Diagnostic.JoinerOfOtherCluster("b", ADDRESS));
+        Stream.of(Outage.Kind.OTHER_SECRET, Outage.Kind.TCP_ONLY, Outage.Kind.ADDRESS_LOST)
+                .forEach(kind -> all.add(noQuorum(kind, List.of("a"), List.of("b", "c"))));
         all.add(new Diagnostic.NoQuorumThoughRunning(
                 "a",
                 new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c", "d")),
@@ -219,7 +221,8 @@ final class CatalogueSamples {
                 new Denial.SuccessorAnswers(ADDRESS),
                 new Denial.QuorumElsewhere(ADDRESS),
                 new Denial.VotersAnswer(2, 3),
-                new Denial.FounderSilent(ADDRESS)));
+                new Denial.ClusterHidden(new Outage(Outage.Kind.OTHER_SECRET, List.of("a"), List.of("b"))),
+ new Denial.FounderSilent(ADDRESS)));
         all.addAll(List.of(Denial.Plain.values()));
         return all;
     }
