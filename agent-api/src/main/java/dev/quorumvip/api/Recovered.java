@@ -21,6 +21,7 @@ public record Recovered(
     public Recovered(String clusterId, String formerClusterId, @Nullable SavedVips saved) {
         this(clusterId, formerClusterId, saved, null);
     }
+
     public Recovered(String clusterId, String formerClusterId) {
         this(clusterId, formerClusterId, null);
     }

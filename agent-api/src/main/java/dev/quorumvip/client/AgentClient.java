@@ -287,11 +287,7 @@ public final class AgentClient implements AutoCloseable {
                             .map(error -> "  " + error.field() + ": " + error.detail())
                             .collect(Collectors.joining("\n"));
         }
-        String where = said.field() == null ? "" : said.field() + ": ";
-        return switch (said.reason()) {
-            case BUSY -> where + said.detail() + " in a second";
-            default -> where + said.detail();
-        };
+        return (said.field() == null ? "" : said.field() + ": ") + said.detail();
     }
 
     private AgentCallException unreachable(String why) {

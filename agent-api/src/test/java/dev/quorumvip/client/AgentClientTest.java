@@ -72,6 +72,17 @@ class AgentClientTest {
     }
 
     @Test
+    void aBusyAgentIsQuotedAsItIs() {
+        String detail = "the agent is stopping";
+        answer(
+                503,
+                "application/problem+json",
+                STALE.replace("CONFLICT", "BUSY").replace("there is a newer one", detail));
+
+        assertThat(failure(() -> client.post("/v1/rebalance"))).hasMessageEndingWith(detail);
+    }
+
+    @Test
     void aReasonOfANewerAgentIsUnrecognisedAndNoFailure() {
         answer(503, "application/problem+json", STALE.replace("CONFLICT", "MOON_PHASE"));
 

@@ -2,7 +2,9 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.ConfigEdit;
+import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.raft.NewestDefinitions;
@@ -10,16 +12,11 @@ import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.client.Endpoint;
-import dev.quorumvip.files.WholeFile;
-import dev.quorumvip.files.WholeFile.Access;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +25,11 @@ import java.util.function.Consumer;
 
 /** This machine's agent as a service: its files, and the service manager that runs it. */
 final class AgentService {
-    private static final String CONFIG = "quorumvip.yaml";
-    private static final String SECRET = "cluster.secret";
-
     /** The settings that say how an agent finds its cluster. They exclude each other. */
     private static final List<String> BOOTSTRAP = List.of("initial-peers", "join", "await-founding");
 
-    private final Path directory;
+    private final ServiceFiles files;
     private final Path defaultData;
-    private final String user;
     private final Manager manager;
 
     /** What runs services. */
@@ -48,6 +41,17 @@ final class AgentService {
          * @throws IOException with what it says, if the service does not start
          */
         void start() throws IOException;
+
+        /** False on a machine without this service manager. */
+        default boolean isRunning() {
+            return true;
+        }
+
+        /**
+         * @param agentRuns whether an agent has the data directory open
+         * @throws IOException if the service cannot be started, or does not run that agent
+         */
+        default void requireControl(boolean agentRuns) throws IOException {}
 
         default void stop() throws IOException {}
 
@@ -68,9 +72,8 @@ final class AgentService {
      * @param user who runs it
      */
     AgentService(Path directory, Path data, String user, Manager manager) {
-        this.directory = directory;
+        this.files = new ServiceFiles(directory, user);
         this.defaultData = data;
-        this.user = user;
         this.manager = manager;
     }
 
@@ -88,9 +91,44 @@ final class AgentService {
         return DataDirectory.hasMember(data);
     }
 
-    /** A setting in the configuration file. */
+    /** Whether an agent has the data directory open. */
+    boolean runs() {
+        return DataDirectory.holder(data()).isPresent();
+    }
+
+    /** Whether a user has deliberately taken this machine out of a cluster. */
+    boolean wasReset() {
+        return DataDirectory.hasPredecessor(data());
+    }
+
+    /** The address at which the agent last ran. */
+    Optional<ClusterAddress> clusterAddress() {
+        return DataDirectory.lastAddress(data());
+    }
+
+    Path configFile() {
+        return files.config();
+    }
+
+    /** The service's sources of settings, with this configuration file. */
+    ConfigFlags files(Path config) {
+        return new ConfigFlags(
+                Map.of(),
+                Optional.of(config.toString()),
+                Optional.of(files.environment()).filter(Files::exists).map(Path::toString));
+    }
+
+    /** A setting as the service sees it: its environment file overrides the configuration file. */
     Optional<String> setting(ConfigKey key) {
-        return config().get(key);
+        return variable(key).or(() -> config().get(key));
+    }
+
+    private Optional<String> variable(ConfigKey key) {
+        return Optional.ofNullable(
+                EnvironmentFile.under(Map.of(), files(files.config()).environmentFile(), problem -> {
+                            throw CommandFailedException.usage(problem.toString());
+                        })
+                        .get(key.environment()));
     }
 
     /** The agent's REST address: {@code usual}, unless the configuration file names another. */
@@ -102,13 +140,13 @@ final class AgentService {
                     .map(http -> Endpoint.http(http.toString()))
                     .orElse(usual);
         } catch (IllegalArgumentException e) {
-            throw CommandFailedException.usage(directory.resolve(CONFIG) + ": bind-http: " + e.getMessage());
+            throw CommandFailedException.usage(files.config() + ": bind-http: " + e.getMessage());
         }
     }
 
     /** Refuses a configuration file with which 'init' and 'join' could not finish. */
     void requireUsableConfig() {
-        Path file = directory.resolve(CONFIG);
+        Path file = files.config();
         List<String> problems = config().problems(file);
         if (!problems.isEmpty()) {
             throw CommandFailedException.usage(String.join("\n  ", problems));
@@ -126,7 +164,7 @@ final class AgentService {
     }
 
     private ConfigEdit config() {
-        Path file = directory.resolve(CONFIG);
+        Path file = files.config();
         try {
             return ConfigEdit.of(file);
         } catch (UnreadableTextException e) {
@@ -137,7 +175,7 @@ final class AgentService {
     }
 
     private Path secretFile() {
-        return setting(ConfigKey.CLUSTER_SECRET_FILE).map(Path::of).orElse(directory.resolve(SECRET));
+        return setting(ConfigKey.CLUSTER_SECRET_FILE).map(Path::of).orElse(files.secret());
     }
 
     /** The cluster secret, if this machine has one. */
@@ -157,7 +195,7 @@ final class AgentService {
     }
 
     /** False also if the file holds no usable secret. */
-    private boolean hasSecret(ClusterSecret secret) {
+    boolean hasSecret(ClusterSecret secret) {
         try {
             return ClusterSecret.read(secretFile()).equals(secret);
         } catch (IllegalArgumentException e) {
@@ -172,110 +210,135 @@ final class AgentService {
                         "this machine belongs to no cluster, according to " + data() + ": run 'quorumvip join'"));
     }
 
-    /**
-     * Restarts the agent at another address, as a new member that asks {@code members} to replace the former one.
-     *
-     * @param saved is given the former member's VIP definitions, if it has any
-     */
-    void startAt(ClusterAddress own, List<ClusterAddress> members, Consumer<SavedVips> saved) throws IOException {
-        Path data = data();
-        try {
-            manager.stop();
-            DataDirectory.reset(data, NewestDefinitions::saveAsFormer).ifPresent(saved);
-        } catch (IOException e) {
-            throw failure(data, e);
+    /** The words of an interrupted run of this command, after its name; empty if there was none. */
+    Optional<List<String>> unfinished(String command) throws IOException {
+        List<String> words = files.unfinished();
+        return words.isEmpty() || !words.getFirst().equals(command)
+                ? Optional.empty()
+                : Optional.of(words.subList(1, words.size()));
+    }
+
+    /** Records that the command has nothing left to do. */
+    void finish() throws IOException {
+        files.finish();
+    }
+
+    /** Refuses a machine on which the service could not be restarted. */
+    void requireControl() throws IOException {
+        if (manager.isRunning()) {
+            manager.requireControl(runs());
         }
-        Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("bind-cluster", own.toString());
-        settings.put("join", members.stream().map(ClusterAddress::toString).toList());
-        start(settings);
+    }
+
+    void requireManager(String otherwise) {
+        if (!manager.isRunning()) {
+            throw new CommandFailedException("nothing was changed, because systemd is not running. " + otherwise);
+        }
     }
 
     /**
-     * Writes the secret, adds the settings to the configuration file, and starts the service. The file's other settings stay.
+     * Plans the files of a new member.
      *
      * @param witness whether it gets no interface
      */
-    Undo start(ClusterSecret secret, boolean witness, Map<String, Object> settings) throws IOException {
+    ServiceChange plan(List<String> command, ClusterSecret secret, boolean witness, Map<String, Object> settings) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("data-dir", data().toString());
         all.put("http-access", setting(ConfigKey.HTTP_ACCESS).orElse("admins"));
         Optional<String> iface = setting(ConfigKey.IFACE).filter(name -> !name.equalsIgnoreCase("none"));
         all.put("iface", witness ? "none" : iface.orElse("auto"));
         all.putAll(settings);
-        boolean hasSecret = hasSecret(secret);
-        Path file = hasSecret ? secretFile() : directory.resolve(SECRET);
+        Path file = hasSecret(secret) ? secretFile() : files.secret();
         all.put("cluster-secret-file", file.toString());
-        Path config = directory.resolve(CONFIG);
-        boolean hadConfig = Files.exists(config);
-        boolean hadSecretFile = Files.exists(file);
-        try {
-            Files.createDirectories(directory);
-            WholeFile.sync(directory.resolveSibling("."));
-            if (file.equals(directory.resolve(SECRET))) {
-                if (hadSecretFile && !hasSecret) {
-                    keepCopy(file);
-                }
-                byte[] line = Arrays.copyOf(secret.bytes(), secret.bytes().length + 1);
-                line[line.length - 1] = '\n';
-                WholeFile.write(
-                        file,
-                        line,
-                        draft -> draft.setOwner(directory
-                                .getFileSystem()
-                                .getUserPrincipalLookupService()
-                                .lookupPrincipalByName(user)));
+        // An existing file of that name is written too, which gives it to the agent's user.
+        return plan(command, all, Optional.of(secret).filter(any -> file.equals(files.secret())));
+    }
+
+    /** Plans a change of these settings. The file's other settings stay. */
+    ServiceChange plan(List<String> command, Map<String, Object> settings, Optional<ClusterSecret> secret) {
+        for (ConfigKey key : ConfigKey.values()) {
+            Object wanted = settings.get(key.yaml());
+            if ((wanted != null || BOOTSTRAP.contains(key.yaml()))
+                    && variable(key)
+                            .filter(value -> !value.equals(String.valueOf(wanted)))
+                            .isPresent()) {
+                throw CommandFailedException.usage(files.environment() + " sets " + key.environment()
+                        + ", which would override this command's setting. Remove that line. Nothing was changed.");
             }
-        } catch (IOException e) {
-            throw failure(file, e);
         }
-        start(all);
-        return () -> {
+        ServiceChange change = new ServiceChange(command, config().with(settings, BOOTSTRAP), secret);
+        try {
+            files.requireWritable(change);
+        } catch (IOException e) {
+            throw failure(files.config(), e);
+        }
+        return change;
+    }
+
+    /**
+     * Restarts the agent as a new member. If this is interrupted before the reset, the agent refuses to start at the new address,
+     * and keeps its data.
+     *
+     * @param saved is given the former member's VIP definitions, if it has any
+     */
+    void startAsNewMember(ServiceChange change, Consumer<SavedVips> saved) throws IOException {
+        Path data = data();
+        onFiles(() -> files.begin(change));
+        manager.stop();
+        onFiles(() -> files.write(change));
+        DataDirectory.reset(data, NewestDefinitions::saveAsFormer).ifPresent(saved);
+        manager.start();
+    }
+
+    /** Writes the files and starts the service. If it does not start, the files are restored. */
+    Undo start(ServiceChange change) throws IOException {
+        List<Path> existed =
+                files.replacedBy(change).stream().filter(Files::exists).toList();
+        onFiles(() -> files.begin(change));
+        onFiles(() -> files.write(change));
+        if (!manager.isRunning()) {
+            finish();
+            throw new CommandFailedException(
+                    "systemd is not running. The configuration files were written. Run the agent with 'quorumvip start'");
+        }
+        Undo undo = () -> {
             manager.stop();
             if (isMember()) {
                 manager.start();
                 return false;
             }
             manager.disable();
-            restore(config, hadConfig);
-            if (!hasSecret) {
-                restore(file, hadSecretFile);
-            }
+            files.restore(change, existed);
             return true;
         };
-    }
-
-    private void start(Map<String, Object> settings) throws IOException {
-        Path config = directory.resolve(CONFIG);
-        String text = config().with(settings, BOOTSTRAP);
         try {
-            if (Files.exists(config)) {
-                keepCopy(config);
-                WholeFile.write(config, text.getBytes(StandardCharsets.UTF_8), Access.like(config));
-            } else {
-                WholeFile.write(config, "# 'quorumvip start --help' lists all settings.\n" + text, "rw-r--r--");
-            }
+            manager.start();
         } catch (IOException e) {
-            throw failure(config, e);
+            if (undo.run()) {
+                throw new IOException(e.getMessage() + "\nThe previous files were restored.", e);
+            }
         }
-        manager.start();
+        return undo;
     }
 
-    private static Path copyOf(Path file) {
-        return file.resolveSibling(file.getFileName() + ".old");
-    }
-
-    private static void keepCopy(Path file) throws IOException {
-        WholeFile.write(copyOf(file), Files.readAllBytes(file), Access.like(file));
-    }
-
-    private static void restore(Path file, boolean existed) throws IOException {
-        if (existed) {
-            Files.move(copyOf(file), file, StandardCopyOption.ATOMIC_MOVE);
-        } else {
-            Files.delete(file);
+    /** Continues an interrupted command whose agent is a member already. */
+    void startIfStopped() throws IOException {
+        if (!runs()) {
+            manager.start();
         }
-        WholeFile.sync(file.resolveSibling("."));
+    }
+
+    @FunctionalInterface
+    private interface Write {
+        void run() throws IOException;
+    }
+
+    private void onFiles(Write write) {
+        try {
+            write.run();
+        } catch (IOException e) {
+            throw failure(files.directory(), e);
+        }
     }
 
     private static CommandFailedException failure(Path file, IOException e) {

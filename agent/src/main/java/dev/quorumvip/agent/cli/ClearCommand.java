@@ -13,12 +13,17 @@ import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
 import dev.quorumvip.agent.linux.nftables.OtherAgents;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.serving.holder.StaleAddresses;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 
 /** {@code quorumvip clear}. */
@@ -31,17 +36,52 @@ import picocli.CommandLine.Command;
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 
-    private final AgentConfigLoader loader = AgentConfigLoader.ofThisProcess();
+    private final Supplier<ConfigInspection> configuration;
+    private final LocalMachine machine;
+    private final Consumer<ConfigInspection> cleanup;
+
+    ClearCommand() {
+        this(
+                () -> AgentConfigLoader.ofThisProcess().inspect(new ConfigFlags(Map.of(), Optional.empty())),
+                LocalMachine.REAL,
+                ClearCommand::clear);
+    }
+
+    ClearCommand(Supplier<ConfigInspection> configuration, LocalMachine machine, Consumer<ConfigInspection> cleanup) {
+        this.machine = machine;
+        this.configuration = configuration;
+        this.cleanup = cleanup;
+    }
 
     @Override
-    void run() {
-        ConfigInspection config = loader.inspect(new ConfigFlags(Map.of(), Optional.empty()));
+    void run() throws IOException {
+        ConfigInspection config = configuration.get();
         config.dataDir()
                 .map(DataDirectory::holder)
                 .ifPresent(holder -> holder.ifPresent(process -> {
                     throw new CommandFailedException(
                             "an agent is running on this machine as process " + process + ". Stop the agent first");
                 }));
+        requireFreePort(config.bindCluster()
+                .map(ClusterAddress::toSocketAddress)
+                .orElseGet(() -> new InetSocketAddress(USUAL_PORT)));
+        cleanup.accept(config);
+    }
+
+    /** An agent that was started with options, or in a container, has a data directory that this command does not know. */
+    private void requireFreePort(InetSocketAddress port) throws IOException {
+        if (!port.getAddress().isAnyLocalAddress() && !machine.has(port.getAddress())) {
+            return;
+        }
+        try {
+            machine.bindUdp(port);
+        } catch (BindException e) {
+            throw new CommandFailedException("an agent seems to be running on this machine, because UDP port "
+                    + port.getPort() + " is in use. Stop the agent first");
+        }
+    }
+
+    private static void clear(ConfigInspection config) {
         try (RtnlAddressTable addresses = RtnlAddressTable.open();
                 RtnlLinkTable links = RtnlLinkTable.open();
                 RtnlRouteTable routes = RtnlRouteTable.open()) {

@@ -1,15 +1,18 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * A machine that 'init' or 'join' finds in a cluster already.
+ * A machine that a setup command finds in a cluster already.
  *
  * @param status empty if its agent does not answer
  */
@@ -28,6 +31,31 @@ record ExistingMember(AgentService service, Optional<NodeStatus> status) {
                         && now.members().size() == 1
                         && now.vips().isEmpty())
                 .isPresent();
+    }
+
+    /** Whether its cluster has no other member, and only this virtual IP. */
+    boolean hasOnly(String name, List<VipAddress> addresses) {
+        return status.filter(now -> now.members().size() == 1 && now.vips().size() == 1)
+                .map(now -> now.vips().getFirst())
+                .filter(vip -> vip.name().equals(name)
+                        && vip.addresses().stream()
+                                .map(VipAddress::parse)
+                                .toList()
+                                .equals(addresses))
+                .isPresent();
+    }
+
+    /** Refuses if the other members cannot read this machine's messages. They would not admit its successor. */
+    void requireCompatiblePeers() {
+        status.filter(now -> now.quorum().state() != QuorumState.CONFIRMED).map(NodeStatus::findings).stream()
+                .flatMap(List::stream)
+                .filter(FindingCode.CLUSTER_PORT::matches)
+                .findFirst()
+                .ifPresent(found -> {
+                    throw new CommandFailedException(
+                            "nothing was changed, because the cluster would not admit this machine again: "
+                                    + found.sentence());
+                });
     }
 
     /** The error, with the commands that the user may have meant. */

@@ -1,13 +1,17 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.app.config.ConfigDraft;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.FieldProblem;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipAddressText;
+import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.api.ClusterRequest;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.VipAddressException;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -37,10 +41,12 @@ final class InitCommand extends PrintingCommand {
     /** The default cluster port. */
     static final int PORT = 8800;
 
+    private static final String COMMAND = "init";
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
     private final AgentService service;
     private final Endpoint agent;
+    private final SetupChecks checks;
 
     @Parameters(
             paramLabel = "ADDRESS/PREFIX",
@@ -65,10 +71,11 @@ final class InitCommand extends PrintingCommand {
     private @Nullable String bindCluster;
 
     InitCommand() {
-        this(AgentService.ofThisMachine(), NewMember.AGENT);
+        this(AgentService.ofThisMachine(), NewMember.AGENT, LocalMachine.REAL);
     }
 
-    InitCommand(AgentService service, Endpoint agent) {
+    InitCommand(AgentService service, Endpoint agent, LocalMachine machine) {
+        this.checks = new SetupChecks(service, machine);
         this.service = service;
         this.agent = agent;
     }
@@ -77,19 +84,22 @@ final class InitCommand extends PrintingCommand {
     void run() throws AgentCallException, IOException {
         List<VipAddress> vips = vips();
         Endpoint endpoint = service.agent(agent);
-        Optional<ExistingMember> existing =
-                service.isMember() ? Optional.of(ExistingMember.of(service, endpoint)) : Optional.empty();
-        if (existing.isPresent() && (vips.isEmpty() || !existing.get().isEmptyCluster())) {
-            throw existing.get().refusal();
+        boolean founded = service.isMember();
+        if (founded) {
+            requireUnfinished(endpoint, vips);
+        } else {
+            vips.forEach(OwnAddresses::requireForeign);
         }
-        vips.forEach(OwnAddresses::requireForeign);
         ClusterAddress own = own(vips);
-        if (existing.isPresent() && !service.cluster().voters().equals(List.of(own))) {
-            throw existing.get().refusal();
+        if (founded && !service.cluster().voters().equals(List.of(own))) {
+            throw ExistingMember.of(service, endpoint).refusal();
+        }
+        if (vips.stream().anyMatch(vip -> vip.ip().equals(own.ip()))) {
+            throw wrongUsage(IpText.of(own.ip()) + " is the cluster address: a virtual IP needs a free address");
         }
         ClusterSecret secret = service.secret().orElseGet(JoinToken::generate);
         try (NewMember member = new NewMember(endpoint)) {
-            if (existing.isEmpty()) {
+            if (!founded) {
                 found(member, own, secret);
             }
             if (!vips.isEmpty()) {
@@ -105,19 +115,48 @@ final class InitCommand extends PrintingCommand {
                 + "machine that only votes, join with --witness.");
         print("Keep the token secret. Anyone who has the token and can reach port " + own.port()
                 + " can take over the virtual IPs.");
+        service.finish();
+    }
+
+    /** On a member, the command only completes an earlier run that failed or was interrupted. */
+    private void requireUnfinished(Endpoint endpoint, List<VipAddress> vips) throws AgentCallException, IOException {
+        boolean interrupted = service.unfinished(COMMAND).isPresent()
+                && service.cluster().voters().size() == 1;
+        if (interrupted) {
+            service.startIfStopped();
+            try (NewMember member = new NewMember(endpoint)) {
+                awaitFounded(member);
+            }
+        }
+        ExistingMember existing = ExistingMember.of(service, endpoint);
+        if (existing.isEmptyCluster() && (interrupted || !vips.isEmpty())) {
+            vips.forEach(OwnAddresses::requireForeign);
+        } else if (!interrupted || !existing.hasOnly(name, vips)) {
+            throw existing.refusal();
+        }
     }
 
     private void found(NewMember member, ClusterAddress own, ClusterSecret secret)
             throws AgentCallException, IOException {
         service.requireUsableConfig();
+        checks.requireOwn(own);
+        checks.requireNoFormerCluster(own);
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("bind-cluster", own.toString());
         // Not the founder of its configuration: a machine whose disk was lost would found a second cluster.
         settings.put("await-founding", true);
+        ServiceChange change = service.plan(List.of(COMMAND), secret, false, settings);
+        checks.requireStartable(change, own);
+        service.requireManager("To create a cluster without it, set 'initial-peers' in " + service.configFile()
+                + ", and run 'quorumvip start'");
         print("Starting the agent at " + own + " ...");
-        var unused = service.start(secret, false, settings);
+        var unused = service.start(change);
         print("Creating the cluster ...");
         SlowAgent.call(() -> member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString()))));
+        awaitFounded(member);
+    }
+
+    private static void awaitFounded(NewMember member) throws AgentCallException {
         if (!member.joined()) {
             throw new CommandFailedException(
                     "the agent is running, but has not created a cluster within a minute." + member.waitingFor());
@@ -125,7 +164,7 @@ final class InitCommand extends PrintingCommand {
     }
 
     /** Deletes the virtual IP again if it cannot be held: a mistyped address would be claimed when its owner reboots. */
-    private void claim(NewMember member) throws AgentCallException {
+    private void claim(NewMember member) throws AgentCallException, IOException {
         String all = String.join(", ", addresses);
         print("Checking that " + all + " is free ...");
         AgentClient client = member.client();
@@ -138,6 +177,7 @@ final class InitCommand extends PrintingCommand {
         }
         client.delete(path);
         Answers.await(() -> !client.has(path), client.timeout(), ASK_AGAIN);
+        service.finish();
         throw new CommandFailedException(vip.map(VipStatus::addressConflict)
                         .map(conflict -> conflict.address() + " is already in use by " + conflict.claimant()
                                 + ": choose a free address, or remove the address from that machine")
@@ -158,6 +198,16 @@ final class InitCommand extends PrintingCommand {
             List<VipAddress> vips = new ArrayList<>();
             for (String address : addresses) {
                 vips.add(VipAddressText.parse(address, new InterfaceChoice.NodeDefault(), new LocalSubnets()));
+            }
+            List<FieldProblem> problems =
+                    new ArrayList<>(VipName.problemOf("--name", name).stream().toList());
+            if (!vips.isEmpty()) {
+                problems.addAll(ConfigDraft.problemsOf(Map.of(
+                        "addresses", vips.stream().map(VipAddress::toString).toList())));
+            }
+            if (!problems.isEmpty()) {
+                throw wrongUsage(
+                        problems.getFirst().field() + ": " + problems.getFirst().message());
             }
             return vips;
         } catch (IllegalArgumentException | VipAddressException e) {

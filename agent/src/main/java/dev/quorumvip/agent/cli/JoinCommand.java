@@ -25,9 +25,11 @@ import picocli.CommandLine.Parameters;
         description = "Add this machine to a cluster. The command writes the agent's configuration and starts the "
                 + "service. To get the complete command line, run 'quorumvip members add' on a member.")
 final class JoinCommand extends PrintingCommand {
+    private static final String COMMAND = "join";
+
     private final AgentService service;
     private final Endpoint agent;
-    private final MemberPort port;
+    private final SetupChecks checks;
 
     @Parameters(
             paramLabel = "MEMBER",
@@ -66,13 +68,13 @@ final class JoinCommand extends PrintingCommand {
     private @Nullable String bindCluster;
 
     JoinCommand() {
-        this(AgentService.ofThisMachine(), NewMember.AGENT, MemberPort::connect);
+        this(AgentService.ofThisMachine(), NewMember.AGENT, LocalMachine.REAL);
     }
 
-    JoinCommand(AgentService service, Endpoint agent, MemberPort port) {
+    JoinCommand(AgentService service, Endpoint agent, LocalMachine machine) {
         this.service = service;
         this.agent = agent;
-        this.port = port;
+        this.checks = new SetupChecks(service, machine);
     }
 
     @Override
@@ -81,31 +83,48 @@ final class JoinCommand extends PrintingCommand {
         ClusterAddress own = own(other);
         ClusterSecret secret = secret();
         Endpoint endpoint = service.agent(agent);
-        if (service.isMember()) {
+        boolean admitted = service.isMember();
+        if (admitted
+                && !(service.unfinished(COMMAND).equals(Optional.of(List.of(other.toString(), own.toString())))
+                        && service.hasSecret(secret))) {
             throw ExistingMember.of(service, endpoint).refusal();
         }
-        service.requireUsableConfig();
-        print("Connecting to " + other + " ...");
-        port.requireOpen(own, other);
-        Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("bind-cluster", own.toString());
-        settings.put("join", List.of(other.toString()));
-        print("Starting the agent at " + own + " ...");
-        AgentService.Undo undo = service.start(secret, witness, settings);
         try (NewMember newcomer = new NewMember(endpoint)) {
             Admission admission = new Admission(newcomer.client(), own, other);
-            print("Asking to join ...");
-            Optional<String> refusal = admission.refusal();
-            if (refusal.isPresent() && undo.run()) {
-                throw new CommandFailedException(
-                        refusal.get() + ".\nThe agent was stopped and its previous files were restored. "
-                                + "After you fix the cause, run 'quorumvip join' again.");
+            if (admitted) {
+                service.startIfStopped();
+            } else {
+                ask(admission, own, other, secret);
             }
             print("Testing the cluster port in both directions ...");
             Optional<FailureTolerance> tolerance = admission.await();
             print("This machine is in the cluster:\n");
             print(SlowAgent.call(() -> Answers.members(newcomer.client())));
             tolerance.ifPresent(now -> print("\nNow " + StatusText.tolerance(now) + "."));
+        }
+        service.finish();
+    }
+
+    private void ask(Admission admission, ClusterAddress own, ClusterAddress other, ClusterSecret secret)
+            throws AgentCallException, IOException {
+        service.requireUsableConfig();
+        checks.requireOwn(own);
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("bind-cluster", own.toString());
+        settings.put("join", List.of(other.toString()));
+        ServiceChange change =
+                service.plan(List.of(COMMAND, other.toString(), own.toString()), secret, witness, settings);
+        checks.requireStartable(change, own);
+        print("Connecting to " + other + " ...");
+        checks.requireOpen(own, other);
+        print("Starting the agent at " + own + " ...");
+        AgentService.Undo undo = service.start(change);
+        print("Asking to join ...");
+        Optional<String> refusal = admission.refusal();
+        if (refusal.isPresent() && undo.run()) {
+            throw new CommandFailedException(
+                    refusal.get() + ".\nThe agent was stopped and its previous files were restored. "
+                            + "After you fix the cause, run 'quorumvip join' again.");
         }
     }
 

@@ -66,14 +66,16 @@ final class NewMember implements AutoCloseable {
     }
 
     /**
-     * Waits until no member has the former address and as many members vote as before. Then the next machine can move. False if
+     * Waits until no other member has the former address and as many members vote as before. Then the next machine can move. False if
      * that takes more than a minute.
      */
     boolean replaced(ClusterAddress former, int voters) throws AgentCallException {
         return await(() -> {
             List<MemberStatus> members =
                     client.get(MembersCommand.PATH, MemberList.class).members();
-            return members.stream().noneMatch(member -> member.address().equals(former.toString()))
+            return members.stream()
+                            .noneMatch(
+                                    member -> !member.self() && member.address().equals(former.toString()))
                     && members.stream()
                                     .filter(member -> member.role() == Role.VOTER)
                                     .count()

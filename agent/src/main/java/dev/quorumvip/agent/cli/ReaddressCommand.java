@@ -1,14 +1,17 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.storage.DataDirectory.Whereabouts;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
-import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -16,13 +19,15 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip members readdress}. */
 @Command(
         name = "readdress",
-        description = "Change this machine's cluster address. Run the command as root, on one machine at a time."
-                + " A majority of the voters must be reachable at their current addresses.")
+        description =
+                "Change this machine's cluster address. Run the command as root, on one machine at a time."
+                        + " A majority of the voters must be reachable at their current addresses. If the command is interrupted, run it again.")
 final class ReaddressCommand extends PrintingCommand {
-    private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final String COMMAND = "readdress";
 
     private final AgentService service;
     private final Endpoint agent;
+    private final SetupChecks checks;
 
     @Parameters(
             paramLabel = "IP[:PORT]",
@@ -32,68 +37,116 @@ final class ReaddressCommand extends PrintingCommand {
     private @Nullable String address;
 
     ReaddressCommand() {
-        this(AgentService.ofThisMachine(), NewMember.AGENT);
+        this(AgentService.ofThisMachine(), NewMember.AGENT, LocalMachine.REAL);
     }
 
-    ReaddressCommand(AgentService service, Endpoint agent) {
+    ReaddressCommand(AgentService service, Endpoint agent, LocalMachine machine) {
+        this.checks = new SetupChecks(service, machine);
         this.service = service;
         this.agent = agent;
     }
 
-    @Override
-    void run() throws AgentCallException, IOException {
-        Whereabouts cluster = service.cluster();
-        ClusterAddress former = cluster.own()
-                .orElseThrow(() -> new CommandFailedException(
-                        "the agent has not run since it was upgraded. Start the agent once, then try again"));
-        List<ClusterAddress> others = answering(cluster, former);
-        ClusterAddress own = own(former, others.getFirst());
-        if (own.equals(former)) {
-            throw new CommandFailedException("the new address is the same as the current cluster address " + former
-                    + ". Give a different address as an argument");
+    /** The member before its address changes. The reset deletes this from the data directory, so it is kept as words. */
+    private record Origin(ClusterAddress address, List<ClusterAddress> voters) {
+        static Origin of(Whereabouts cluster) {
+            return new Origin(
+                    cluster.own()
+                            .orElseThrow(
+                                    () -> new CommandFailedException(
+                                            "the agent has not run since it was upgraded. Start the agent once, then try again")),
+                    cluster.voters());
         }
-        service.startAt(own, others, saved -> print(ResetCommand.describe(saved)));
-        try (NewMember member = new NewMember(service.agent(agent))) {
-            if (!member.joined()) {
-                throw new CommandFailedException(
-                        "the agent is running at " + own + ", but the members at " + CommaList.of(others)
-                                + " did not admit this machine within a minute. The agent keeps trying."
-                                + member.waitingFor());
-            }
-            boolean replaced = member.replaced(former, cluster.voters().size());
-            print("This machine is in the cluster at " + own + ":\n");
-            print(Answers.members(member.client()));
-            if (!replaced) {
-                print("\nBefore you readdress another machine, wait until the former address " + former
-                        + " is gone from 'quorumvip members list' and the list shows "
-                        + cluster.voters().size() + " voters.");
-            }
+
+        static Origin parse(List<String> words) {
+            List<ClusterAddress> all = words.stream().map(ClusterAddress::parse).toList();
+            return new Origin(all.getFirst(), all.subList(1, all.size()));
+        }
+
+        List<String> command() {
+            return Stream.concat(Stream.of(COMMAND, address), voters.stream())
+                    .map(Object::toString)
+                    .toList();
+        }
+
+        List<ClusterAddress> others() {
+            return voters.stream().filter(voter -> !voter.equals(address)).toList();
         }
     }
 
-    /** The other voters that can be reached. They have to let this machine in again, which takes a majority of all voters. */
-    private static List<ClusterAddress> answering(Whereabouts cluster, ClusterAddress former) {
-        List<ClusterAddress> others = cluster.voters().stream()
-                .filter(voter -> !voter.equals(former))
-                .filter(ReaddressCommand::answers)
-                .toList();
-        int majority = cluster.voters().size() / 2 + 1;
+    @Override
+    void run() throws AgentCallException, IOException {
+        boolean member = service.isMember();
+        Optional<Origin> begun = service.unfinished(COMMAND).map(Origin::parse);
+        Origin origin = member || begun.isEmpty() ? Origin.of(service.cluster()) : begun.get();
+        requireMajority(origin, origin.others());
+        ClusterAddress own = own(origin.address(), origin.others().getFirst());
+        if (member && own.equals(origin.address()) && begun.isEmpty()) {
+            throw new CommandFailedException("the new address is the same as the current cluster address " + own
+                    + ". Give a different address as an argument");
+        }
+        if (member
+                && own.equals(origin.address())
+                && !begun.orElseThrow().address().equals(own)) {
+            service.startIfStopped();
+            await(begun.orElseThrow(), own);
+        } else {
+            service.startAsNewMember(checked(origin, own), saved -> print(ResetCommand.describe(saved)));
+            await(origin, own);
+        }
+        service.finish();
+    }
+
+    private ServiceChange checked(Origin origin, ClusterAddress own) throws IOException {
+        checks.requireOwn(own);
+        List<ClusterAddress> others = checks.answering(own, origin.others());
+        requireMajority(origin, others);
+        ServiceChange change = service.plan(
+                origin.command(),
+                new TreeMap<>(Map.of(
+                        "bind-cluster", own.toString(),
+                        "join", others.stream().map(ClusterAddress::toString).toList())),
+                Optional.empty());
+        checks.requireStartable(change, own);
+        service.requireManager(
+                "Stop the agent, run 'quorumvip reset', and start the agent with --join and the new --bind-cluster");
+        ExistingMember.of(service, service.agent(agent)).requireCompatiblePeers();
+        return change;
+    }
+
+    /** The other voters have to admit this machine again, which takes a majority of all voters. */
+    private static void requireMajority(Origin origin, List<ClusterAddress> others) {
+        int majority = origin.voters().size() / 2 + 1;
         if (others.size() < majority) {
             throw new CommandFailedException("nothing was changed: only " + others.size()
-                    + " of the other voters can be reached, but rejoining the cluster requires " + majority
-                    + ". The cluster's voters are at " + CommaList.of(cluster.voters())
+                    + " of the other voters can be reached from the new address, but rejoining the cluster requires "
+                    + majority + ". The cluster's voters are at " + CommaList.of(origin.voters())
                     + ". If other machines also have new addresses, restore their"
                     + " former addresses first. Then readdress one machine at a time");
         }
-        return others;
     }
 
-    private static boolean answers(ClusterAddress voter) {
-        try (Socket socket = new Socket()) {
-            socket.connect(voter.toSocketAddress(), Math.toIntExact(ANSWER.toMillis()));
-            return true;
-        } catch (IOException e) {
-            return false;
+    private void await(Origin origin, ClusterAddress own) throws AgentCallException {
+        if (service.setting(ConfigKey.TLS_CERT_FILE).isPresent()) {
+            print("The agent is running at " + own + ". This command has no client certificate, so check with "
+                    + "'quorumvip members list' that " + origin.address()
+                    + " is gone before you readdress another machine.");
+            return;
+        }
+        int voters = origin.voters().size();
+        try (NewMember member = new NewMember(service.agent(agent))) {
+            if (!member.joined()) {
+                throw new CommandFailedException(
+                        "the agent is running at " + own + ", but the members at " + CommaList.of(origin.others())
+                                + " did not admit this machine within a minute. The agent keeps trying."
+                                + member.waitingFor());
+            }
+            boolean replaced = member.replaced(origin.address(), voters);
+            print("This machine is in the cluster at " + own + ":\n");
+            print(SlowAgent.call(() -> Answers.members(member.client())));
+            if (!replaced) {
+                print("\nBefore you readdress another machine, wait until the former address " + origin.address()
+                        + " is gone from 'quorumvip members list' and the list shows " + voters + " voters.");
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.cli;
 
-import java.util.function.Predicate;
 import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MembershipState;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -143,7 +143,7 @@ final class RecoverCommand extends PrintingCommand {
         }
         // The table below says why if one stays without a holder.
         Answers.await(() -> vips(agent).stream().allMatch(vip -> vip.state() == VipState.HELD), HELD_WITHIN, ASK_AGAIN);
- requireInForce(agent, recovered);
+        requireInForce(agent, recovered);
         print("\n" + Terminal.coloured(Answers.vips(agent, Instant.now())) + "\n");
         print("The cluster is recovered. This machine is its only voter, so the cluster cannot survive a "
                 + "failure yet.\nOn each former member that is still usable:  quorumvip recover --rejoin\nTo "

@@ -15,11 +15,30 @@ record Systemd(String unit) implements AgentService.Manager {
     private static final String LAST_LINES = "10";
 
     @Override
-    public void start() throws IOException {
-        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
-            throw new IOException(
-                    "systemd is not running. The configuration files were written. Run the agent with 'quorumvip start'");
+    public boolean isRunning() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    @Override
+    public void requireControl(boolean agentRuns) throws IOException {
+        String state = property("LoadState");
+        if (state.equals("not-found") || state.equals("masked")) {
+            throw new IOException("nothing was changed, because systemd cannot start the service " + unit + ": it is "
+                    + state + ". Install the package, or unmask the service");
         }
+        if (agentRuns && property("MainPID").equals("0")) {
+            throw new IOException("nothing was changed, because the running agent does not belong to the service "
+                    + unit + ". Stop that agent first");
+        }
+    }
+
+    private String property(String name) throws IOException {
+        return run(List.of("systemctl", "show", "--value", "--property", name, unit))
+                .output();
+    }
+
+    @Override
+    public void start() throws IOException {
         systemctl("enable");
         if (run(List.of("systemctl", "restart", unit)).exitCode() != 0) {
             throw new IOException("the service " + unit + " failed to start:\n"

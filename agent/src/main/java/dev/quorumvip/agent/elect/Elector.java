@@ -47,6 +47,7 @@ final class Elector implements Probes, AutoCloseable {
     private final ScheduledThreadPoolExecutor loop;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private @Nullable ScheduledFuture<?> wake;
+    private @Nullable ScheduledFuture<?> tick;
     private volatile long pulse;
     private volatile boolean takesPart;
     private volatile boolean aborted;
@@ -87,7 +88,10 @@ final class Elector implements Probes, AutoCloseable {
             // The loop sends these reports, so that they stop when the loop is stuck.
             every(heartbeat, requests::alive);
         }
-        vip.ifPresent(held -> run(() -> tick(held)));
+        vip.ifPresent(held -> run(() -> {
+            held.useTimer(delay -> tickAfter(held, delay));
+            tickAfter(held, held.tick());
+        }));
     }
 
     /** Releases the lock and ends the session. Any thread may call this. */
@@ -190,8 +194,11 @@ final class Elector implements Probes, AutoCloseable {
         wake = loop.schedule(guarded(() -> step(new ElectionEvent.Tick())), delay, TimeUnit.NANOSECONDS);
     }
 
-    private void tick(VipHold held) {
-        var unused = loop.schedule(guarded(() -> tick(held)), held.tick(), TimeUnit.NANOSECONDS);
+    private void tickAfter(VipHold held, long delayNanos) {
+        if (tick != null) {
+            tick.cancel(false);
+        }
+        tick = loop.schedule(guarded(() -> tickAfter(held, held.tick())), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Seconds since the last successful renewal was sent, or NaN. */

@@ -138,6 +138,21 @@ public final class DataDirectory implements AutoCloseable {
                         member.contacts().stream().map(ClusterAddress::parse).toList()));
     }
 
+    /** The address at which the agent of the directory at {@code path} last ran. Does not open the directory. */
+    public static Optional<ClusterAddress> lastAddress(Path path) {
+        return RecordSet.open(path).machine().value().flatMap(MachineMarks::address);
+    }
+
+    /** Whether a member has been given up in the directory at {@code path}. Does not open the directory. */
+    public static boolean hasPredecessor(Path path) {
+        return RecordSet.succession(path).value().isPresent()
+                || RecordSet.open(path)
+                        .incarnation()
+                        .value()
+                        .filter(node -> !node.former().isEmpty())
+                        .isPresent();
+    }
+
     /** The directory, absolute and without symbolic links. */
     public Path path() {
         return path;
@@ -292,14 +307,19 @@ public final class DataDirectory implements AutoCloseable {
      */
     @SuppressWarnings("try") // the lock is only held, never referenced
     public static <T> T reset(Path path, Function<Path, T> first) {
-        if (!Files.exists(path.resolve(DirectoryLock.FILE_NAME))) {
+        // Other programs' directories have a file named "lock" too.
+        if (!Files.exists(path.resolve(DirectoryLock.FILE_NAME)) || !RecordSet.areIn(path)) {
             throw new StorageException(path, What.NOT_A_DIRECTORY, "is not the data directory of an agent", null);
         }
         try (DirectoryLock lock = DirectoryLock.take(path.toRealPath())) {
             T result = first.apply(path.toRealPath());
-            FormerNode.forget(path);
             DurableRecord<Succession> succession = RecordSet.succession(path);
-            succession.write(Succession.of(RecordSet.open(path)));
+            // An unfinished succession already names the former node, whose records may have been moved in part.
+            if (succession.value().isEmpty()) {
+                Succession next = Succession.of(RecordSet.open(path));
+                FormerNode.forget(path);
+                succession.write(next);
+            }
             Files.setOwner(succession.path(), Files.getOwner(path));
             DurableRecord.delete(path.resolve(RecordSet.RECOVERY));
             return result;

@@ -48,7 +48,7 @@ public final class DurableRecord<T> {
     }
 
     /**
-     * Opens {@code directory/name}, which need not exist, and removes the temporary file of an interrupted write.
+     * Opens {@code directory/name}, which need not exist. It leaves a temporary file alone: commands read the records of a running agent, which may be writing that file.
      *
      * @param name the name of the file and the record, of lower-case letters and hyphens
      * @param version the version of the JSON form of {@code type}, from 1
@@ -56,11 +56,6 @@ public final class DurableRecord<T> {
     static <T> DurableRecord<T> open(Path directory, String name, int version, Class<T> type) {
         Path path = directory.resolve(name);
         Optional<T> value = read(path).map(bytes -> parse(path, bytes, name, version, type));
-        try {
-            Files.deleteIfExists(WholeFile.temporary(path));
-        } catch (IOException e) {
-            throw StorageException.of(WholeFile.temporary(path), e);
-        }
         return new DurableRecord<>(path, name, version, value);
     }
 

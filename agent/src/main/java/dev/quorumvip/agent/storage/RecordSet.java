@@ -3,6 +3,7 @@ package dev.quorumvip.agent.storage;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,6 +45,13 @@ record RecordSet(
                 DurableRecord.open(directory, "instruction", 1, StoredInstruction.class),
                 DurableRecord.open(directory, "incarnation", 1, Incarnation.class),
                 DurableRecord.open(directory, "machine", 1, MachineMarks.class));
+    }
+
+    /** Whether an agent has written to the directory. */
+    static boolean areIn(Path directory) {
+        return Stream.of("identity", "boot-counter", SUCCESSION)
+                .map(directory::resolve)
+                .anyMatch(Files::exists);
     }
 
     static DurableRecord<Succession> succession(Path directory) {

@@ -17,6 +17,18 @@ import picocli.CommandLine;
 public record ScriptedUser(String agent, Path dataDirectory, UnaryOperator<String> edit) implements Asking {
     /** Returns the output of the command, which must succeed. */
     public String type(String line) {
+        Execution done = execute(line);
+        done.succeeded();
+        return done.out();
+    }
+
+    /** For a command that may fail. */
+    public CommandBench.Result attempt(String line) {
+        Execution done = execute(line);
+        return new CommandBench.Result(done.code() == 0, done.out() + done.err());
+    }
+
+    private Execution execute(String line) {
         List<String> words = List.of(line.split(" ", -1));
         String name = words.get(1);
         Stream<String> connection = name.equals("reset") ? Stream.of() : Stream.of("--http", agent);
@@ -28,9 +40,7 @@ public record ScriptedUser(String agent, Path dataDirectory, UnaryOperator<Strin
             case "reset" -> program(new ResetCommand(() -> dataDirectory));
             default -> QuorumVip.commandLine(args);
         };
-        Execution done = Execution.run(program, args);
-        done.succeeded();
-        return done.out();
+        return Execution.run(program, args);
     }
 
     private CommandLine vipEdit() {

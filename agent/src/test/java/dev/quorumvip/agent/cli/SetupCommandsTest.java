@@ -157,7 +157,7 @@ class SetupCommandsTest {
         configure("bind-http: " + agent.hostPort() + "\ncluster-secret-file: " + secret + "\n");
 
         Execution init = run(
-                new InitCommand(service(), Endpoint.http("127.0.0.1:" + Ports.free())),
+                new InitCommand(service(), Endpoint.http("127.0.0.1:" + Ports.free()), new PretendedMachine()),
                 "--bind-cluster",
                 "192.0.2.11:8800");
 
@@ -206,7 +206,7 @@ class SetupCommandsTest {
     @Test
     void joinNamesAClosedPortBeforeItWritesAnything() {
         Execution join = run(
-                new JoinCommand(service(), Endpoint.http(agent.hostPort()), MemberPort::connect),
+                new JoinCommand(service(), Endpoint.http(agent.hostPort()), new PretendedMachine()),
                 "127.0.0.1:" + Ports.free(),
                 "--token",
                 "abcdefghijklmnop",
@@ -272,8 +272,10 @@ class SetupCommandsTest {
         AgentService service = new AgentService(directory.resolve("etc"), directory.resolve("data"), user(), () -> {
             throw new IOException("the service does not start:\ncannot listen");
         });
-        Execution run =
-                run(new InitCommand(service, Endpoint.http(agent.hostPort())), "--bind-cluster", "192.0.2.11:8800");
+        Execution run = run(
+                new InitCommand(service, Endpoint.http(agent.hostPort()), new PretendedMachine()),
+                "--bind-cluster",
+                "192.0.2.11:8800");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("error: the service does not start:\ncannot listen");
     }
@@ -282,7 +284,9 @@ class SetupCommandsTest {
     void aMachineWithAnotherAddressIsANewMemberInThePlaceOfItsFormerSelf() throws IOException {
         Files.createDirectories(directory.resolve("etc"));
         Files.writeString(
-                file("quorumvip.yaml"), "bind-cluster: 192.0.2.11:8800\nawait-founding: true\nlog-level: debug\n");
+                file("quorumvip.yaml"),
+                "bind-cluster: 192.0.2.11:8800\nawait-founding: true\nlog-level: debug\ndata-dir: "
+                        + directory.resolve("data") + "\niface: auto\n");
         try (ServerSocket one = voter();
                 ServerSocket two = voter()) {
             live(ClusterAddress.parse("192.0.2.11:8800"), address(one), address(two));
@@ -357,15 +361,18 @@ class SetupCommandsTest {
     }
 
     private Execution readdress(String... arguments) {
-        return run(new ReaddressCommand(service(), Endpoint.http(agent.hostPort())), arguments);
+        return run(new ReaddressCommand(service(), Endpoint.http(agent.hostPort()), new PretendedMachine()), arguments);
     }
 
     private Execution init(String... arguments) {
-        return run(new InitCommand(service(), Endpoint.http(agent.hostPort())), arguments);
+        return run(new InitCommand(service(), Endpoint.http(agent.hostPort()), new PretendedMachine()), arguments);
     }
 
     private Execution join(String... arguments) {
-        return run(new JoinCommand(service(), Endpoint.http(agent.hostPort()), (own, member) -> {}), arguments);
+        PretendedMachine machine = new PretendedMachine();
+        machine.answering.addAll(
+                List.of(ClusterAddress.parse("192.0.2.11:8800"), ClusterAddress.parse("[2001:db8::11]:8801")));
+        return run(new JoinCommand(service(), Endpoint.http(agent.hostPort()), machine), arguments);
     }
 
     private static Execution run(Object command, String... arguments) {

@@ -167,16 +167,22 @@ final class AdministeredCluster {
         if (directory.stored().needsReset()) {
             reset(machine);
         }
-        NodeStart.prepare(directory, machine.address, directory.stored().whyOver(false));
         List<ClusterAddress> join = world.machines().stream()
                 .filter(other -> other != machine && machine != founder)
                 .map(other -> other.address)
                 .toList();
-        NodeSettings settings = new NodeSettings(
-                "n" + machine.number, false, List.of(), join, new TreeMap<>(Map.of("web", VipDefinition.of(vip))));
+        NodeSettings configured = settings.apply(
+                machine,
+                new NodeSettings(
+                        "n" + machine.number,
+                        false,
+                        List.of(),
+                        join,
+                        new TreeMap<>(Map.of("web", VipDefinition.of(vip)))));
+        NodeStart.prepare(directory, machine.address, directory.stored().whyOver(configured.awaitFounding()));
         world.tell("start " + machine);
         SimulatedNode node = new SimulatedNode(this, machine);
-        machine.start(node, () -> node.begin(this.settings.apply(machine, settings)));
+        machine.start(node, () -> node.begin(configured));
     }
 
     /** {@code quorumvip reset}, which names the definitions that it discards. */

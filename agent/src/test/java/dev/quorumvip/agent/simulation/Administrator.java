@@ -46,6 +46,9 @@ final class Administrator implements AutoCloseable {
     /** Whether agents answer as before 0.3.0, with warnings and without findings. */
     boolean olderAgents;
 
+    /** Runs after each request, before the command gets the answer. */
+    volatile Runnable afterRequest = () -> {};
+
     private final AdministeredCluster cluster;
     private final Path directory;
     private final RunningServer server;
@@ -128,7 +131,7 @@ final class Administrator implements AutoCloseable {
     String type(SimulatedMachine machine, String line) {
         at = machine;
         if (line.startsWith("quorumvip ")) {
-            return new ScriptedUser(server.hostPort(), root(machine).resolve("data"), edit).type(line);
+            return userOn(machine).type(line);
         } else if (line.startsWith("sysctl -w ")) {
             String[] setting = line.substring("sysctl -w ".length()).split("=", 2);
             write(root(machine).resolve("proc/sys/" + setting[0].replace('.', '/')), setting[1]);
@@ -137,6 +140,11 @@ final class Administrator implements AutoCloseable {
             restart(machine);
         }
         return "";
+    }
+
+    ScriptedUser userOn(SimulatedMachine machine) {
+        at = machine;
+        return new ScriptedUser(server.hostPort(), root(machine).resolve("data"), edit);
     }
 
     void restart(SimulatedMachine machine) {
@@ -214,6 +222,7 @@ final class Administrator implements AutoCloseable {
                         throw e.getCause();
                     } finally {
                         cluster.world.time.pass(BETWEEN_REQUESTS);
+                        afterRequest.run();
                     }
                 }));
     }

@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import java.util.concurrent.CompletableFuture;
-import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -18,6 +16,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import java.time.Duration;
@@ -270,15 +269,14 @@ final class RecoveryMachine {
         }
 
         @Override
-        public CompletableFuture<Boolean> accepts(ClusterAddress member) {
-            return CompletableFuture.completedFuture(
-                    passesTcp && world.runs(member) && world.sabotage != RecoverySabotage.TCP_IS_IGNORED);
+        public void ifAccepts(ClusterAddress member, Runnable then) {
+            if (passesTcp && world.runs(member) && world.sabotage != RecoverySabotage.TCP_IS_IGNORED) {
+                then.run();
+            }
         }
 
         @Override
-        public CompletableFuture<Boolean> hasOwnAddress() {
-            return CompletableFuture.completedFuture(true);
-        }
+        public void ifOwnAddressIsLost(Runnable then) {}
 
         @Override
         public void askState(ClusterAddress member) {}

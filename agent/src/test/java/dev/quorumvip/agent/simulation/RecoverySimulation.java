@@ -65,7 +65,7 @@ final class RecoverySimulation {
         recoverOn(order.getFirst());
         recoverBesideSignsOfLife(order.getLast());
         if (probesAreAnswered) {
- recoverWhileCutOff(order);
+            recoverWhileCutOff(order);
         } else {
             loseMajority(order);
             comeBack();

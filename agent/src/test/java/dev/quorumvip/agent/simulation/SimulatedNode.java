@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.node.Node;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -18,6 +17,7 @@ import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;

@@ -100,11 +100,16 @@ class DurableRecordTest {
     }
 
     @Test
-    void ignoresAndRemovesATemporaryFile() throws IOException {
+    void aReaderLeavesATemporaryFileAndTheNextWriteReplacesIt() throws IOException {
         open().write(new StoredCounter(1));
         Files.write(directory.resolve("count.tmp"), RecordFormat.encode("count", 1, "{\"count\":2}\n"));
 
         assertThat(open().value()).contains(new StoredCounter(1));
+        assertThat(directory.resolve("count.tmp"))
+                .as("a running agent may be about to rename it")
+                .exists();
+
+        open().write(new StoredCounter(3));
         assertThat(directory.resolve("count.tmp")).doesNotExist();
     }
 

@@ -5,33 +5,42 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.net.SocketConnector;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
+import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.status.NodeSetup;
 import java.net.SocketException;
 import java.util.concurrent.CompletableFuture;
 
 /** Probes this machine's real network for a survey. */
-record MachineProbes(ClusterAddress own, NodeSetup setup) implements SurveyProbes {
+record MachineProbes(ClusterAddress own, NodeSetup setup, AgentLoop loop) implements SurveyProbes {
     @Override
     public boolean hasOtherSecret(ClusterAddress member) {
         return setup.portProblems().get().contains(new MachineDiagnostic.OtherSecret(member.ip()));
     }
 
     @Override
-    public CompletableFuture<Boolean> accepts(ClusterAddress member) {
-        return new SocketConnector(own.ip()).connects(member);
+    public void ifAccepts(ClusterAddress member, Runnable then) {
+        ifSo(new SocketConnector(own.ip()).connects(member), then);
     }
 
     /** Listing the interfaces takes a kernel lock that other programs can hold. */
     @Override
-    public CompletableFuture<Boolean> hasOwnAddress() {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return OwnAddress.isHere(own.ip());
-                    } catch (SocketException e) {
-                        return true; // Nothing shows that the address is gone.
-                    }
-                },
-                setup.background());
+    public void ifOwnAddressIsLost(Runnable then) {
+        ifSo(CompletableFuture.supplyAsync(this::isOwnAddressLost, setup.background()), then);
+    }
+
+    private boolean isOwnAddressLost() {
+        try {
+            return !OwnAddress.isHere(own.ip());
+        } catch (SocketException e) {
+            return false; // Nothing shows that it is.
+        }
+    }
+
+    private void ifSo(CompletableFuture<Boolean> answer, Runnable then) {
+        loop.whenDone(answer, (yes, failure) -> {
+            if (failure == null && yes) {
+                then.run();
+            }
+        });
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.Assembly;
@@ -16,6 +15,7 @@ import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
@@ -90,7 +90,7 @@ final class NodeLifecycle implements NodeHost {
                 data.raftDirectory(),
                 data::savedDefinitions,
                 singleThread("definitions"));
-        this.probes = new MachineProbes(config.bindCluster(), setup);
+        this.probes = new MachineProbes(config.bindCluster(), setup, loop);
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
         this.node = new Node(assembly, settings, setup, random, this, this::leaderAnswered);

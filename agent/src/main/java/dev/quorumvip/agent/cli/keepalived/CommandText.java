@@ -4,6 +4,7 @@ import dev.quorumvip.agent.app.config.ServiceSandbox;
 import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,9 +19,17 @@ final class CommandText {
 
     private static final Pattern FOR_BASH = Pattern.compile("\\[\\[|/dev/tcp/|/dev/udp/|&>");
 
-    /** It asks whether it may send a signal, which only root may to others' processes. */
+    /** Signal 0 asks whether a signal may be sent, which only root may to others' processes. */
+    private static final String SIGNAL_ZERO = "\\s+(?:-0|-s\\s*0|--signal[=\\s]+0)\\s+";
+
     private static final Pattern KILLALL =
-            Pattern.compile("(?:\\S*/)?killall\\s+(?:-q\\s+)?-(?:0|s\\s*0)\\s+([\\w./:+-]+)");
+            Pattern.compile("(?:\\S*/)?killall(?:\\s+-q)?" + SIGNAL_ZERO + "(?:-q\\s+)?([\\w./:+-]+)");
+
+    /** pgrep selects by the same options. For pkill, {@code -s} is a session. */
+    private static final Pattern PKILL = Pattern.compile(
+            "(?:\\S*/)?pkill((?:\\s+-[xf])*)\\s+(?:-0|--signal[=\\s]+0)((?:\\s+-[xf])*\\s+\\w[\\w./:+-]*)");
+
+    private static final Pattern KILL = Pattern.compile("(?:\\S*/)?kill" + SIGNAL_ZERO + "([1-9][0-9]*)");
 
     private CommandText() {}
 
@@ -37,7 +46,7 @@ final class CommandText {
                 line.keyword().equals("script")
                         ? "keepalived ignores arguments outside the quotes"
                         : Counterparts.USER);
-        if (KILLALL.matcher(text.strip()).matches()) {
+        if (withoutSignal(text).isPresent()) {
             notes.add(line, "'" + text + "' needs root, so it was replaced with '" + String.join(" ", command) + "'");
         } else if (needsShell(text)) {
             notes.add(
@@ -46,6 +55,12 @@ final class CommandText {
                             + "keepalived 1.x does the same, but later versions do not");
         }
         warnOfHiddenPath(line, command, notes);
+        if (withoutSignal(text).isEmpty()) {
+            RootCommands.in(text)
+                    .map(why -> "'" + text + "' " + why)
+                    .or(() -> RootCommands.inScriptOf(command))
+                    .ifPresent(why -> notes.warn(line, why));
+        }
         return command;
     }
 
@@ -54,10 +69,25 @@ final class CommandText {
                 .ifPresent(path -> notes.warn(line, path + " " + ServiceSandbox.HIDDEN + ": " + ServiceSandbox.REMEDY));
     }
 
-    static List<String> split(String text) {
+    /** The equivalent of a command that only tests for a process with signal 0. */
+    private static Optional<List<String>> withoutSignal(String text) {
         Matcher killall = KILLALL.matcher(text.strip());
+        Matcher pkill = PKILL.matcher(text.strip());
+        Matcher kill = KILL.matcher(text.strip());
         if (killall.matches()) {
-            return processRuns(killall.group(1));
+            return Optional.of(processRuns(killall.group(1)));
+        } else if (pkill.matches()) {
+            return Optional.of(List.of(("/usr/bin/pgrep" + pkill.group(1) + pkill.group(2)).split("\\s+", -1)));
+        }
+        return kill.matches()
+                ? Optional.of(List.of("/usr/bin/test", "-d", "/proc/" + kill.group(1)))
+                : Optional.empty();
+    }
+
+    static List<String> split(String text) {
+        Optional<List<String>> converted = withoutSignal(text);
+        if (converted.isPresent()) {
+            return converted.get();
         }
         if (needsShell(text)) {
             return List.of(FOR_BASH.matcher(text).find() ? "/bin/bash" : "/bin/sh", "-c", text.strip());

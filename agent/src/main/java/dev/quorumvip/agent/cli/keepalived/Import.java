@@ -23,6 +23,10 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
     /** With fewer, the loss of one leaves no majority. */
     private static final int FEWEST_VOTERS = 3;
 
+    private static final String THIRD_MACHINE = "a cluster needs three machines, because with only two, neither can "
+            + "take over safely when the other fails. Install quorumvip on a third machine, which can be small and only "
+            + "vote. After 'quorumvip init', run the printed 'quorumvip join' command there with --witness";
+
     /**
      * @param configurations by the machine's name
      * @throws IOException if one cannot be read
@@ -66,13 +70,14 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
         if (machines.values().stream().allMatch(List::isEmpty)) {
             warnings.add("there is no vrrp_instance with an address, so no virtual IP is defined");
         }
+        if (machines.size() < FEWEST_VOTERS) {
+            warnings.add(THIRD_MACHINE);
+        }
         return new Import(files, warnings, problems);
     }
 
     private static String advice(int machines) {
-        String voters = Notes.comment(
-                "Give the cluster three machines. With only two, neither machine can take over safely when the "
-                        + "other fails. The third machine can be vote-only: 'quorumvip join --witness'.");
+        String voters = Notes.comment(THIRD_MACHINE);
         String others = Notes.comment("Only one machine's file was given. All other members can therefore also hold "
                 + "the imported virtual IPs, with priority 100 and the same checks. To restrict each virtual IP to "
                 + "its original machines, import all"

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,6 +84,8 @@ public final class VipHold {
     private @Nullable SessionLease lease;
     private List<AssignedVip> wanted = List.of();
     private boolean able = true;
+    private LongConsumer timer = nanos -> {};
+    private long nextTick;
 
     /** Whether the addresses could not be listed, so that the VIP may be there unnoticed. */
     private boolean unseen;
@@ -154,6 +157,7 @@ public final class VipHold {
         if (now != null) {
             now.acknowledged(CONSUL, now.beginRound(provenAt), VoterSetVersion.FIRST);
             keep();
+            tickSoonerIfDue();
         }
     }
 
@@ -174,6 +178,22 @@ public final class VipHold {
         }
         keeper.observe(event, lease);
         checkAble();
+        tickSoonerIfDue();
+    }
+
+    /** @param timer moves the next {@link #tick} forward, to so many nanoseconds from now */
+    public void useTimer(LongConsumer timer) {
+        this.timer = timer;
+    }
+
+    /** A burst of announcements may have begun since the last tick chose the time of the next. */
+    private void tickSoonerIfDue() {
+        announcer.tick().ifPresent(due -> {
+            if (due - nextTick < 0) {
+                nextTick = due;
+                timer.accept(Math.max(0, due - clock.nanos()));
+            }
+        });
     }
 
     private void checkAble() {
@@ -239,7 +259,9 @@ public final class VipHold {
         keep();
         OptionalLong next = announcer.tick();
         long longest = (lease == null || fence.isArmed() ? CHECK_INTERVAL : KernelFence.REARM_POLL).toNanos();
-        return next.isEmpty() ? longest : Math.clamp(next.getAsLong() - clock.nanos(), 0, longest);
+        long wait = next.isEmpty() ? longest : Math.clamp(next.getAsLong() - clock.nanos(), 0, longest);
+        nextTick = clock.nanos() + wait;
+        return wait;
     }
 
     private void keep() {

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.linux.host;
 
-import java.net.SocketException;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
@@ -15,6 +14,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -154,10 +154,14 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** Why the log refused changes that had passed the check. */
     static String notApplied(RefusalCause cause) {
-        String why = cause == RefusalCause.ADDRESS_IN_USE
-                ? "another virtual IP has one of the addresses, or is still releasing it"
-                : "the cluster changed at the same time";
-        return "the request was not applied: " + why + ". Try again";
+        return "the request was not applied: "
+                + switch (cause) {
+                    case ADDRESS_IN_USE ->
+                        "another virtual IP has one of the addresses, or is still releasing it. Try again";
+                    case UNKNOWN_VIP, OWNED, STALE_OWNER, NOT_AS_EXPECTED ->
+                        "the cluster changed at the same time. Try again";
+                    default -> OtherRefusals.text(cause);
+                };
     }
 
     /** @param prefix what precedes the field's name in a refusal */
@@ -201,7 +205,6 @@ abstract class AgentControlPlane implements ControlPlane {
     private ConflictException refusedToSet(String name, VipDefinition definition, RefusalCause cause)
             throws ClusterUnavailableException {
         return switch (cause) {
-            case NOT_FOUNDED -> throw new ClusterUnavailableException("the cluster has not been created yet");
             case OWNED -> owned(name, Optional.empty());
             case STALE_OWNER ->
                 new ConflictException(
@@ -210,7 +213,7 @@ abstract class AgentControlPlane implements ControlPlane {
                         "the request is outdated: the owner of virtual IP '" + name
                                 + "' has already set a newer definition" + generation(name)
                                 + ". Retry with the current ownerGeneration");
-            default -> {
+            case ADDRESS_IN_USE -> {
                 String addresses = definition.addresses().stream()
                         .map(address -> IpText.of(address.ip()))
                         .collect(Collectors.joining(" or "));
@@ -224,6 +227,7 @@ abstract class AgentControlPlane implements ControlPlane {
                                         ? ". To share a link-local address, the two virtual IPs must specify different interfaces. Sharing requires feature level 3"
                                         : ""));
             }
+            default -> OtherRefusals.conflict("name", cause);
         };
     }
 
@@ -274,7 +278,7 @@ abstract class AgentControlPlane implements ControlPlane {
             case MEMBER_LEAVING -> throw refused("node '" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
                 throw refused("node '" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
-            default -> throw new ClusterUnavailableException("the cluster has not been created yet");
+            default -> throw OtherRefusals.conflict("to", refusal.get());
         }
     }
 
@@ -302,7 +306,7 @@ abstract class AgentControlPlane implements ControlPlane {
 
     @Override
     public void rebalance(RebalancePolicy policy, int together) throws ClusterUnavailableException {
-        foundedOrElse(propose(
+        acceptedOrElse(propose(
                 switch (policy) {
                     case ONCE -> new Command.Rebalance(together);
                     case ALWAYS -> new Command.KeepEven(together);
@@ -324,12 +328,12 @@ abstract class AgentControlPlane implements ControlPlane {
         if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
             throw new UnknownNameException("member", idOrName);
         }
-        foundedOrElse(refusal);
+        acceptedOrElse(refusal);
     }
 
-    private static void foundedOrElse(Optional<RefusalCause> refusal) throws ClusterUnavailableException {
+    private static void acceptedOrElse(Optional<RefusalCause> refusal) throws ClusterUnavailableException {
         if (refusal.isPresent()) {
-            throw new ClusterUnavailableException("the cluster has not been created yet");
+            throw new ClusterUnavailableException(OtherRefusals.text(refusal.get()));
         }
     }
 
@@ -347,7 +351,7 @@ abstract class AgentControlPlane implements ControlPlane {
             throw owned(
                     name, claim instanceof DeleteClaim.OwnedBy(String owner) ? Optional.of(owner) : Optional.empty());
         }
-        foundedOrElse(refusal.filter(r -> r != RefusalCause.UNKNOWN_VIP));
+        acceptedOrElse(refusal.filter(r -> r != RefusalCause.UNKNOWN_VIP));
         return refusal.isEmpty();
     }
 
@@ -379,18 +383,30 @@ abstract class AgentControlPlane implements ControlPlane {
     @Override
     public void removeMember(String idOrName)
             throws UnknownNameException, ClusterUnavailableException, ConflictException {
-        MemberStatus member = MemberLookup.findOnly(members(), idOrName);
+        List<MemberStatus> members = members();
+        MemberStatus member = MemberLookup.findOnly(members, idOrName);
+        if (members.size() > 1
+                && Boolean.TRUE.equals(member.live())
+                && members.stream()
+                        .allMatch(other -> other.id() == member.id() || Boolean.FALSE.equals(other.live()))) {
+            throw new ConflictException(
+                    "id",
+                    ProblemReason.MEMBER_NEEDED,
+                    "node '" + idOrName + "' is the only member that is running: start another member first");
+        }
         Optional<RefusalCause> refusal = propose(new Command.StartRemoval(new NodeId(member.id())));
         if (refusal.isEmpty()) {
             return;
         }
-        if (refusal.get() == RefusalCause.UNKNOWN_MEMBER) {
-            throw new UnknownNameException("member", idOrName);
+        switch (refusal.get()) {
+            case UNKNOWN_MEMBER -> throw new UnknownNameException("member", idOrName);
+            case LAST_MEMBER ->
+                throw new ConflictException(
+                        "id",
+                        ProblemReason.MEMBER_NEEDED,
+                        "node '" + idOrName + "' is the last member: a cluster needs at least one member");
+            default -> throw OtherRefusals.conflict("id", refusal.get());
         }
-        throw new ConflictException(
-                "id",
-                ProblemReason.MEMBER_NEEDED,
-                "node '" + idOrName + "' is the last member: a cluster needs at least one member");
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.net.control;
 
-import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
@@ -121,7 +121,10 @@ final class LoopRecoveryPlane implements RecoveryPlane {
         }
         RecoveredCluster successor = written().successor();
         return new Recovered(
-                successor.id().toString(), clusterId.toString(), null, successor.founder().toString());
+                successor.id().toString(),
+                clusterId.toString(),
+                null,
+                successor.founder().toString());
     }
 
     @Override
@@ -149,8 +152,8 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                         .filter(next -> !next.founds())
                         .flatMap(next ->
                                 FormerVips.describe(dataDirectory, new NodeId(next.former()), next.definitions()))
-.orElse(null),
- record.successor().founder().toString());
+                        .orElse(null),
+                record.successor().founder().toString());
     }
 
     private boolean hasRejoined() {

@@ -1,20 +1,20 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
-import dev.quorumvip.agent.quorum.founding.Instruction;
-import dev.quorumvip.agent.model.finding.Denial;
-import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
-import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.recovery.DefinitionRestorer;
+import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
 import dev.quorumvip.agent.quorum.recovery.NumberFloor;
 import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import java.time.Duration;
 import java.util.List;
@@ -163,7 +163,9 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
 
     /** Whether this is the new node of a machine whose cluster was replaced, and it waits for an instruction. */
     public boolean awaitsRejoin() {
-        return node.clusterId().isEmpty() && protocol.record().isPresent() && pending().isEmpty();
+        return node.clusterId().isEmpty()
+                && protocol.record().isPresent()
+                && pending().isEmpty();
     }
 
     /** Instructs a node that {@link #awaitsRejoin} to join the surveyed successor. Completes with the reason for a refusal. */

@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.quorum.recovery;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -9,9 +7,11 @@ import dev.quorumvip.agent.model.protocol.Message.Recovery;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions.Member;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;

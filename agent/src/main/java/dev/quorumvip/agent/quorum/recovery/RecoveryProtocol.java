@@ -139,7 +139,7 @@ public final class RecoveryProtocol {
         this.record = record;
         this.host = host;
         this.notices = new RetirementNotices(self, address, loop, outbox);
-        this.signs = new SilenceCheck(loop, host);
+        this.signs = new SilenceCheck(host);
     }
 
     /** Resumes notifying the members of replaced clusters. */
@@ -363,7 +363,7 @@ public final class RecoveryProtocol {
     }
 
     private CompletableFuture<MemberSurvey> survey(UUID clusterId, Consumer<MemberSurvey> round) {
- MemberSurvey survey = newSurvey(clusterId);
+        MemberSurvey survey = newSurvey(clusterId);
         surveys.add(survey);
         CompletableFuture<MemberSurvey> done = new CompletableFuture<>();
         ask(survey, round, SURVEY_ROUNDS, done);
@@ -447,7 +447,7 @@ public final class RecoveryProtocol {
                 Optional.of(new Denial.VotersAnswer(
                         survey.answeringVoters(), survey.voters().size()));
             case NO_MAJORITY, STALLED, OTHER_SECRET, TCP_ONLY, ADDRESS_LOST ->
- hidden(survey).map(Denial.ClusterHidden::new);
+                hidden(survey).map(Denial.ClusterHidden::new);
         };
     }
 
@@ -487,7 +487,7 @@ public final class RecoveryProtocol {
         if (!survey.reaches(known.successor().founder())) {
             return Optional.of(new Denial.FounderSilent(known.successor().founder()));
         }
- return Optional.empty();
+        return Optional.empty();
     }
 
     /** Records that the new node has migrated everything to the successor cluster. */

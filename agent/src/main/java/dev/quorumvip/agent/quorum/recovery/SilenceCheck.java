@@ -2,7 +2,6 @@ package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.finding.Outage;
-import dev.quorumvip.agent.runtime.AgentLoop;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,24 +9,16 @@ import java.util.Optional;
  * Finds members that run although they do not answer a survey. A notice of a recovery would not reach them either, so they would
  * go on serving beside the new cluster.
  */
-record SilenceCheck(AgentLoop loop, RecoveryProtocol.Host host) {
+record SilenceCheck(RecoveryProtocol.Host host) {
     /** Why the silence of these members does not show that they are lost. */
     record Sign(Outage.Kind kind, List<ClusterAddress> members) {}
 
     /** Call it once in a survey, when running members have had time to answer. */
     void probe(MemberSurvey survey) {
-        loop.whenDone(host.probes().hasOwnAddress(), (here, failure) -> {
-            if (failure == null && !here) {
-                survey.ownAddressIsLost();
-            }
-        });
+        host.probes().ifOwnAddressIsLost(survey::ownAddressIsLost);
         survey.voters().stream()
                 .filter(voter -> !survey.reaches(voter))
-                .forEach(voter -> loop.whenDone(host.probes().accepts(voter), (accepted, failure) -> {
-                    if (failure == null && accepted) {
-                        survey.accepted(voter);
-                    }
-                }));
+                .forEach(voter -> host.probes().ifAccepts(voter, () -> survey.accepted(voter)));
     }
 
     /** Call it in each round: an agent that has lost its data accepts connections too. */

@@ -1,16 +1,15 @@
 package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import java.util.concurrent.CompletableFuture;
 
-/** What a {@link MemberSurvey} learns without readable datagrams. No method blocks. */
+/** What a {@link MemberSurvey} learns without readable datagrams. No method blocks, and {@code then} runs on the agent's loop. */
 public interface SurveyProbes {
     /** Whether the agent at that address has recently sent datagrams with another cluster secret. */
     boolean hasOtherSecret(ClusterAddress member);
 
-    /** Whether that cluster port accepts a TCP connection. The kernel also accepts for an agent that hangs. */
-    CompletableFuture<Boolean> accepts(ClusterAddress member);
+    /** Calls back if that cluster port accepts a TCP connection. The kernel also accepts for an agent that hangs. */
+    void ifAccepts(ClusterAddress member, Runnable then);
 
-    /** Whether an interface of this machine still has this node's cluster address. */
-    CompletableFuture<Boolean> hasOwnAddress();
+    /** Calls back if no interface of this machine has this node's cluster address. */
+    void ifOwnAddressIsLost(Runnable then);
 }

@@ -87,7 +87,9 @@ final class ClusterSection {
                         .about(member);
             case Diagnostic.NoQuorumThoughRunning(var node, var outage, var running) ->
                 FindingCode.NO_QUORUM
-                        .of(noQuorum(node, outage).cause(), outage.hidesCluster() ? advice(outage) : PeerText.advice(outage, running))
+                        .of(
+                                noQuorum(node, outage).cause(),
+                                outage.hidesCluster() ? advice(outage) : PeerText.advice(outage, running))
                         .about(node);
             case Diagnostic.JoinerOfOtherCluster(var node, var address) ->
                 FindingCode.JOIN_BLOCKED.of(
@@ -142,7 +144,8 @@ final class ClusterSection {
         return switch (outage.kind()) {
             case OTHER_SECRET -> Names.with(silent, "runs", "run") + " with another cluster secret";
             case TCP_ONLY ->
-                Names.with(silent, "accepts", "accept") + " TCP connections on the cluster port, but no UDP answer arrives";
+                Names.with(silent, "accepts", "accept")
+                        + " TCP connections on the cluster port, but no UDP answer arrives";
             case ADDRESS_LOST -> "this machine no longer has its cluster address";
             case ELECTING, QUORUM_ELSEWHERE -> "a majority of the voters answers, but has no leader" + missing;
             case STALLED -> "a majority of the voters answers, but elects no leader and accepts no change" + missing;
@@ -152,7 +155,7 @@ final class ClusterSection {
                         : "it reaches " + outage.answering().size() + " of " + voters + " voters and needs "
                                 + (voters / 2 + 1) + missing;
         };
-        }
+    }
 
     static String advice(Outage outage) {
         return switch (outage.kind()) {

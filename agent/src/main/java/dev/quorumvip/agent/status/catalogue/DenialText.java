@@ -41,8 +41,8 @@ public record DenialText(ProblemReason reason, String message) {
             case Denial.VotersAnswer(var answering, var voters) ->
                 majority(answering + " of " + voters + " voters answer");
             case Denial.ClusterHidden(var outage) ->
-                conflict("nothing was changed, because the cluster may still be working: " + ClusterSection.cause(outage)
-                        + ". To continue, " + ClusterSection.advice(outage));
+                conflict("nothing was changed, because the cluster may still be working: "
+                        + ClusterSection.cause(outage) + ". To continue, " + ClusterSection.advice(outage));
             case Denial.Plain.RECOVERED_AGAIN ->
                 conflict(
                         "this node cannot rejoin, because another recovery has just replaced the cluster. See 'quorumvip status'");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class ImportCommandTest {
@@ -197,7 +198,7 @@ class ImportCommandTest {
                         .lines()
                         .filter(line -> line.startsWith("# "))
                         .map(line -> line.replace(config.toString(), "k")))
-                .anySatisfy(line -> assertThat(line).startsWith("# Give the cluster three machines"))
+                .anySatisfy(line -> assertThat(line).startsWith("# a cluster needs three machines"))
                 .anySatisfy(
                         line -> assertThat(line).startsWith("# k line 4: nopreempt: keepalived ignores this setting"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: this keyword is unknown"))
@@ -390,6 +391,89 @@ class ImportCommandTest {
                 .isEqualTo(1);
         assertThat(err.toString())
                 .contains("error: vips.yaml: vips.web.addresses: 'addresses' has 65 entries; the maximum is 64");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '→',
+            value = {
+                "pkill -0 haproxy                  → /usr/bin/pgrep,haproxy",
+                "/usr/bin/pkill -x --signal 0 nginx → /usr/bin/pgrep,-x,nginx",
+                "pkill -0 -f bin/haproxy           → /usr/bin/pgrep,-f,bin/haproxy",
+                "killall --signal 0 -q haproxy     → /usr/bin/pgrep,-x,haproxy",
+                "/bin/kill -0 1234                 → /usr/bin/test,-d,/proc/1234"
+            })
+    void convertsTestsWithSignalZero(String script, String command) throws IOException {
+        assertThat(CommandText.split(script)).containsExactly(command.split(",", -1));
+        assertThat(warningsOf(script)).doesNotContain("root");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/bin/sh -c 'kill -0 `cat /run/haproxy.pid`'",
+                "kill -0 $(cat /run/haproxy.pid)",
+                "killall -0 haproxy || exit 1",
+                "/usr/bin/timeout 2 /usr/bin/pkill -0 -u www nginx",
+                "sudo -u postgres psql -c select",
+                "/bin/systemctl --quiet restart haproxy",
+                "/etc/init.d/haproxy reload",
+                "service nginx start",
+                "docker inspect web",
+                "ss -l -tnp | grep haproxy",
+                "/usr/sbin/nginx -t"
+            })
+    void saysOnTheTerminalThatALineNeedsRoot(String script) throws IOException {
+        assertThat(warningsOf(script)).containsPattern("warning: .*line 2: script: .*which needs root");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "systemctl is-active --quiet docker",
+                "pgrep -x docker",
+                "ss -ltn",
+                "/usr/bin/curl -sf http://localhost/kill",
+                "/opt/docker/check-mount.sh",
+                "ip link show eth0"
+            })
+    void doesNotWarnOfCommandsThatWorkWithoutRoot(String script) throws IOException {
+        assertThat(warningsOf(script)).doesNotContain("needs root");
+    }
+
+    @Test
+    void looksIntoAScriptOnThisMachine() throws IOException {
+        Path harmless = file("harmless", "#!/bin/bash\n# killall -0 needs root\npgrep haproxy\n");
+        assertThat(warningsOf(harmless.toString())).doesNotContain("needs root");
+
+        Path script = file("check", "#!/bin/bash\nif ! killall -0 haproxy; then\n  exit 1\nfi\n");
+        assertThat(warningsOf(script + " now")).contains(script + " runs 'killall', which needs root");
+    }
+
+    @Test
+    void saysOnTheTerminalThatAPairNeedsAThirdMachine() throws IOException {
+        Path config = instance("a.conf", "", "");
+        assertThat(run("a=" + config, "b=" + config, "c=" + config)).isZero();
+        assertThat(err.toString()).isEmpty();
+
+        assertThat(run("--output-dir=" + directory.resolve("made"), "a=" + config, "b=" + config))
+                .isZero();
+        assertThat(err.toString()).contains("warning: a cluster needs three machines", "--witness");
+    }
+
+    private String warningsOf(String script) throws IOException {
+        Path config = file("a.conf", """
+                vrrp_script chk {
+                    script "%s"
+                }
+                vrrp_instance web {
+                    interface eth0
+                    virtual_ipaddress { 192.0.2.5/24 }
+                    track_script { chk }
+                }
+                """.formatted(script));
+        assertThat(run("a=" + config)).as(err.toString()).isZero();
+        return err.toString();
     }
 
     private Path instance(String name, String script, String instance) throws IOException {

@@ -69,6 +69,21 @@ class VipHoldTest {
     }
 
     @Test
+    void repeatsTheFirstAnnouncementOnTimeAlthoughItsTimerWasSetWhileIdle() {
+        List<Long> delays = new ArrayList<>();
+        hold.useTimer(delays::add);
+        long idle = hold.tick();
+
+        hold.lead(clock.nanos());
+        ports.takeSent();
+
+        assertThat(delays).hasSize(1).allMatch(delay -> delay < idle);
+        clock.advance(Duration.ofNanos(delays.getFirst()));
+        hold.tick();
+        assertThat(ports.takeSent()).isNotEmpty();
+    }
+
+    @Test
     void removesTheAddressBeforeResignReturns() throws IOException {
         hold.lead(clock.nanos());
         hold.resign("told to");

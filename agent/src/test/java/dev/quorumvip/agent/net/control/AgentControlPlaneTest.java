@@ -83,6 +83,20 @@ class AgentControlPlaneTest {
     }
 
     @Test
+    void aRefusalWithoutATextOfItsOwnIsNotGivenAnotherReason() throws ClusterUnavailableException {
+        log.commitAtOnce();
+        AgentControlPlane unfounded =
+                planeThatSees(Optional.of(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null, 0)));
+
+        assertThatExceptionOfType(ClusterUnavailableException.class)
+                .isThrownBy(() -> unfounded.removeMember("b"))
+                .withMessage("the cluster has not been created yet");
+        assertThat(OtherRefusals.conflict("id", RefusalCause.LEVEL_TOO_LOW).reason())
+                .isEqualTo(ProblemReason.FEATURE_LEVEL);
+        assertThat(OtherRefusals.conflict("id", RefusalCause.VIP_DELETED)).hasMessageContaining("(vip deleted)");
+    }
+
+    @Test
     void nothingIsSaidOfWhatWasNeverHeard() {
         AgentControlPlane plane = planeThatSees(Optional.empty());
         assertThatExceptionOfType(ClusterUnavailableException.class).isThrownBy(plane::members);

@@ -222,7 +222,7 @@ final class CatalogueSamples {
                 new Denial.QuorumElsewhere(ADDRESS),
                 new Denial.VotersAnswer(2, 3),
                 new Denial.ClusterHidden(new Outage(Outage.Kind.OTHER_SECRET, List.of("a"), List.of("b"))),
- new Denial.FounderSilent(ADDRESS)));
+                new Denial.FounderSilent(ADDRESS)));
         all.addAll(List.of(Denial.Plain.values()));
         return all;
     }

@@ -1,0 +1,34 @@
+package dev.quorumvip.agent.net.control;
+
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
+import dev.quorumvip.agent.net.rest.ConflictException;
+import dev.quorumvip.api.ProblemReason;
+import java.util.Locale;
+
+/** Words the log's refusals that a request has no text of its own for. It names the cause, and guesses none. */
+final class OtherRefusals {
+    private OtherRefusals() {}
+
+    static String text(RefusalCause cause) {
+        return switch (cause) {
+            case NOT_FOUNDED -> "the cluster has not been created yet";
+            case LEVEL_TOO_LOW ->
+                "the change needs a higher feature level than the cluster has. Upgrade all members, and try again";
+            default ->
+                "the cluster refused the change ("
+                        + cause.name().toLowerCase(Locale.ROOT).replace('_', ' ') + "). Nothing was changed";
+        };
+    }
+
+    /** @throws ClusterUnavailableException if there is no cluster yet */
+    static ConflictException conflict(String field, RefusalCause cause) throws ClusterUnavailableException {
+        if (cause == RefusalCause.NOT_FOUNDED) {
+            throw new ClusterUnavailableException(text(cause));
+        }
+        return new ConflictException(
+                field,
+                cause == RefusalCause.LEVEL_TOO_LOW ? ProblemReason.FEATURE_LEVEL : ProblemReason.CONFLICT,
+                text(cause));
+    }
+}
