@@ -21,12 +21,15 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.node.Agent;
 import dev.quorumvip.agent.elect.ElectLifecycle;
+import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -258,6 +261,16 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(Threads.class)
             .should()
             .accessTargetWhere(DescribedPredicate.describe("creates a thread", ArchitectureTest::createsThread));
+
+    /** The stand-in enters the agent's state through these two classes, which decide what it must leave to the loop. */
+    @ArchTest
+    static final ArchRule onlyMemberAndHolderKnowOfTheStandIn = noClasses()
+            .that()
+            .doNotBelongToAnyOf(AgentLoop.class, ClusterMember.class, LocalHolder.class)
+            .should()
+            .callMethod(AgentLoop.class, "waited")
+            .orShould()
+            .callMethod(AgentLoop.class, "unlessWaiting", Runnable.class);
 
     @ArchTest
     static final ArchRule theCoreDoesNoInputOrOutput = noClasses()

@@ -46,9 +46,6 @@ final class SessionOpener {
     private boolean keyChecked;
 
     // Which warnings were logged already
-    private boolean toldElsewhere;
-    private boolean toldDenied;
-    private boolean toldUnseen;
 
     /** Is held while checks are registered or removed, so that none is registered after {@link #close}. */
     private final ReentrantLock registration = new ReentrantLock();
@@ -119,14 +116,11 @@ final class SessionOpener {
     }
 
     private SentRequest<String> openElsewhere() throws ConsulException, LockConflictException, InterruptedException {
-        if (!toldElsewhere) {
-            toldElsewhere = true;
-            LOG.atWarn()
-                    .addKeyValue("endpoints", CommaList.of(consul.endpoints()))
-                    .log("none of the endpoints is this machine's Consul agent, so the session depends on "
-                            + "another machine. Run a Consul agent on this machine, and use 'dcs-endpoints' "
-                            + "or --addr to set its address");
-        }
+        LOG.atWarn()
+                .addKeyValue("endpoints", CommaList.of(consul.endpoints()))
+                .log("none of the endpoints is this machine's Consul agent, so the session depends on "
+                        + "another machine. Run a Consul agent on this machine, and use 'dcs-endpoints' "
+                        + "or --addr to set its address");
         ConsulException last = new ConsulException(ConsulTrouble.UNREACHABLE, "there is no endpoint");
         for (URI agent : consul.endpoints()) {
             try {
@@ -185,13 +179,12 @@ final class SessionOpener {
 
     /** The check exists and passes, because otherwise Consul would not have created the session. */
     private void tellUnseen(Optional<String> unseen) {
-        if (unseen.isPresent() && !toldUnseen) {
+        if (unseen.isPresent()) {
             LOG.atWarn()
                     .addKeyValue("reason", unseen.get())
                     .log("Health check verification failed: the ACL token cannot see the health check. "
                             + "The elector continues, because Consul itself enforces the check");
         }
-        toldUnseen = unseen.isPresent();
     }
 
     private void checkKey() throws ConsulException, LockConflictException, InterruptedException {
@@ -215,20 +208,16 @@ final class SessionOpener {
                 registeredAt = agent;
             }
             pass(agent);
-            toldDenied = false;
             return own.ids();
         } catch (ConsulException e) {
             if (e.trouble() != ConsulTrouble.DENIED || own.url().isPresent()) {
                 throw e;
             }
             registeredAt = null;
-            if (!toldDenied) {
-                toldDenied = true;
-                LOG.atWarn()
-                        .addKeyValue("reason", e.text())
-                        .log("no liveness check: if this process is killed, it keeps the lock for up to twice the TTL. "
-                                + "Grant the missing ACL permission, or set --liveness-ttl=0 to disable the check");
-            }
+            LOG.atWarn()
+                    .addKeyValue("reason", e.text())
+                    .log("no liveness check: if this process is killed, it keeps the lock for up to twice the TTL. "
+                            + "Grant the missing ACL permission, or set --liveness-ttl=0 to disable the check");
             return List.of();
         }
     }

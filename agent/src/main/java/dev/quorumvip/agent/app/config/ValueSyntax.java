@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * How the settings that are neither addresses nor durations are read; all throw IllegalArgumentException with a reason.
  */
-final class ValueSyntax {
+public final class ValueSyntax {
     /** IFNAMSIZ of linux/if.h without the terminating zero. */
     private static final int LONGEST_INTERFACE_NAME = 15;
 
@@ -118,7 +118,7 @@ final class ValueSyntax {
     }
 
     /** The constant with this name, in any letter case. */
-    static <E extends Enum<E>> E oneOf(Class<E> type, String text) {
+    public static <E extends Enum<E>> E oneOf(Class<E> type, String text) {
         List<String> names = Arrays.stream(type.getEnumConstants())
                 .map(constant -> constant.name().toLowerCase(Locale.ROOT))
                 .toList();

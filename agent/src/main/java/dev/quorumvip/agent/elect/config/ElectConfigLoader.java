@@ -7,13 +7,12 @@ import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.LogFormat;
+import dev.quorumvip.agent.app.config.ValueSyntax;
 import dev.quorumvip.api.DurationText;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -180,19 +179,8 @@ public final class ElectConfigLoader {
 
     /** The value of a flag that takes the name of a constant, in any case. */
     static <E extends Enum<E>> E oneOf(ElectSettingReader reader, ElectFlag flag, E otherwise) {
-        return reader.value(flag, given -> constant(otherwise.getDeclaringClass(), given))
+        return reader.value(flag, given -> ValueSyntax.oneOf(otherwise.getDeclaringClass(), given))
                 .orElse(otherwise);
-    }
-
-    private static <E extends Enum<E>> E constant(Class<E> type, String text) {
-        List<String> names = Arrays.stream(type.getEnumConstants())
-                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
-                .toList();
-        int index = names.indexOf(text.toLowerCase(Locale.ROOT));
-        if (index < 0) {
-            throw new IllegalArgumentException("'" + text + "' is not one of " + String.join(", ", names));
-        }
-        return type.getEnumConstants()[index];
     }
 
     /** A valid configuration and its warnings. */

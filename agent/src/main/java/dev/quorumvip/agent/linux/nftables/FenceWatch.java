@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -84,7 +85,6 @@ final class FenceWatch implements AutoCloseable {
     private long nextSurveyNanos = System.nanoTime();
     private long lastSurveyNanos;
     private boolean trackingChainsChecked;
-    private String problem = "";
     private boolean warnedOfFlowtable;
 
     /** @param worker has one thread, and is shut down by {@link #close} */
@@ -172,15 +172,13 @@ final class FenceWatch implements AutoCloseable {
     private void attempt(Work work) {
         try {
             work.run();
-            problem = "";
-        } catch (NetlinkException | RuntimeException e) {
-            if (!problem.equals(e.toString())) {
-                problem = e.toString();
-                LOG.atWarn()
-                        .addKeyValue("table", table)
-                        .setCause(e)
-                        .log("cannot update the kernel fence: retrying every second");
-            }
+        } catch (NetlinkException e) {
+            LOG.atWarn()
+                    .addKeyValue("table", table)
+                    .setCause(e)
+                    .log("cannot update the kernel fence: retrying every second");
+        } catch (RuntimeException e) {
+            Threads.taskFailed(e);
         }
     }
 

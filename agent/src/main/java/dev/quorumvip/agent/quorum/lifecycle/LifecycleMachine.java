@@ -80,7 +80,6 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private boolean stopping;
     private boolean raftRuns;
     private boolean watchesOwnVote;
-    private boolean warnedOfOtherCluster;
 
     public LifecycleMachine(
             NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost host, NodeWiring<M> wiring) {
@@ -521,14 +520,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private void strangeCluster(NodeId sender, ClusterAddress from) {
         wiring.otherClusterSeen();
-        if (!warnedOfOtherCluster) {
-            warnedOfOtherCluster = true;
-            LOG.atWarn()
-                    .addKeyValue("node", sender)
-                    .addKeyValue("address", from)
-                    .log("an agent of another cluster with the same secret sends datagrams to this node. They "
-                            + "are dropped. Give each cluster its own secret");
-        }
+        LOG.atWarn()
+                .addKeyValue("node", sender)
+                .addKeyValue("address", from)
+                .log("an agent of another cluster with the same secret sends datagrams to this node. They "
+                        + "are dropped. Give each cluster its own secret");
     }
 
     /** Called when log entries have been applied or the leader has changed. */
