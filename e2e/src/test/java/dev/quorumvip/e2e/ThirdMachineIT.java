@@ -22,14 +22,16 @@ class ThirdMachineIT extends ClusterFixture {
         return node.equals(node(1)) ? alone : alone.joining(List.of(node(1)));
     }
 
+    /** The founder gets the VIP, and so keeps the only vote. */
     @Override
     void form() {
         cluster.start(node(1), options(node(1)));
+        awaitReady(List.of(node(1)));
+        awaitVipSet(node(1), CIDR);
+        awaitServed(Instant.now());
         cluster.start(node(2), options(node(2)));
         awaitReady(allBut(node(3)));
         awaitNewestFeatureLevel();
-        awaitVipSet(node(1), CIDR);
-        awaitServed(Instant.now());
     }
 
     @Override
@@ -39,8 +41,6 @@ class ThirdMachineIT extends ClusterFixture {
 
     @Test
     void theFounderIsLostWhileTwoVote() {
-        move("default", node(1));
-        awaitTrue("the founder answers", probe.answersFromNowOn(node(1).mac()::equals));
         cluster.start(node(3), options(node(3)));
         awaitTrue("two vote", () -> rest(node(1)).voters().size() >= 2);
         network.sever(node(1));

@@ -7,16 +7,20 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.client.Endpoint;
+import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +87,11 @@ final class AgentService {
                 Path.of("/etc/quorumvip"), Path.of("/var/lib/quorumvip"), "quorumvip", new Systemd("quorumvip"));
     }
 
+    /** The same with its files in another directory. */
+    AgentService at(Path other) {
+        return new AgentService(other, defaultData, files.user(), manager);
+    }
+
     boolean isMember() {
         Path data = data();
         if (Files.isDirectory(data) && !Files.isReadable(data)) {
@@ -146,17 +155,29 @@ final class AgentService {
 
     /** Refuses a configuration file with which 'init' and 'join' could not finish. */
     void requireUsableConfig() {
+        requireValidConfig();
         Path file = files.config();
-        List<String> problems = config().problems(file);
-        if (!problems.isEmpty()) {
-            throw CommandFailedException.usage(String.join("\n  ", problems));
-        }
         if (setting(ConfigKey.TLS_CERT_FILE).isPresent()) {
             throw CommandFailedException.usage(
                     file + " sets tls-cert-file, but the commands 'init' and 'join' do not support certificates. "
                             + "Add the setting 'initial-peers:' or 'join:' to that file, "
                             + "then run 'systemctl enable --now quorumvip'");
         }
+    }
+
+    private void requireValidConfig() {
+        List<String> problems = config().problems(files.config());
+        if (!problems.isEmpty()) {
+            throw CommandFailedException.usage(String.join("\n  ", problems));
+        }
+    }
+
+    /** The agent's certificate, if it is the witness of a control plane and this user may read the key. */
+    Optional<TlsFiles> witnessTls() {
+        return Optional.of(files.witnessTls())
+                .filter(tls -> Files.isReadable(tls.key())
+                        && config().get(ConfigKey.TLS_KEY_FILE)
+                                .equals(Optional.of(tls.key().toString())));
     }
 
     Path data() {
@@ -254,6 +275,24 @@ final class AgentService {
         return plan(command, all, Optional.of(secret).filter(any -> file.equals(files.secret())));
     }
 
+    /** Plans the files of a control plane's witness, with the label that allows its vote. */
+    ServiceChange planWitness(
+            List<String> command, ClusterSecret secret, WitnessCertificate certificate, Map<String, Object> settings) {
+        requireValidConfig();
+        List<String> labels = new ArrayList<>(config().labels());
+        labels.removeIf(label -> label.startsWith(MemberLabels.WITNESS + "="));
+        labels.add(MemberLabels.WITNESS + "=true");
+        TlsFiles tls = files.witnessTls();
+        Map<String, Object> all = new LinkedHashMap<>(settings);
+        all.put(ConfigKey.LABELS.yaml(), labels);
+        // As in the static Pods, because the leader's value counts.
+        all.put(ConfigKey.MAX_VOTERS.yaml(), VoterRules.MOST_VOTERS);
+        all.put(ConfigKey.TLS_CERT_FILE.yaml(), tls.certificate().toString());
+        all.put(ConfigKey.TLS_KEY_FILE.yaml(), tls.key().toString());
+        all.put(ConfigKey.TLS_CA_FILE.yaml(), tls.authorities().toString());
+        return plan(command, secret, true, all).with(certificate);
+    }
+
     /** Plans a change of these settings. The file's other settings stay. */
     ServiceChange plan(List<String> command, Map<String, Object> settings, Optional<ClusterSecret> secret) {
         for (ConfigKey key : ConfigKey.values()) {
@@ -266,7 +305,7 @@ final class AgentService {
                         + ", which would override this command's setting. Remove that line. Nothing was changed.");
             }
         }
-        ServiceChange change = new ServiceChange(command, config().with(settings, BOOTSTRAP), secret);
+        ServiceChange change = new ServiceChange(command, config().with(settings, BOOTSTRAP), secret, Optional.empty());
         try {
             files.requireWritable(change);
         } catch (IOException e) {

@@ -73,11 +73,12 @@ final class CallOptions {
                 .filter(file -> !file.isBlank())
                 .map(Path::of)
                 .toList();
-        if (files.isEmpty()
-                && endpoint.hostPort().equals(StaticPodFiles.HTTP)
-                && Files.isReadable(StaticPodFiles.TLS.key())) {
-            files = List.of(
-                    StaticPodFiles.TLS.certificate(), StaticPodFiles.TLS.key(), StaticPodFiles.TLS.authorities());
+        if (files.isEmpty() && endpoint.hostPort().equals(StaticPodFiles.HTTP)) {
+            files = Optional.of(StaticPodFiles.TLS)
+                    .filter(tls -> Files.isReadable(tls.key()))
+                    .or(() -> AgentService.ofThisMachine().witnessTls())
+                    .map(tls -> List.of(tls.certificate(), tls.key(), tls.authorities()))
+                    .orElse(List.of());
         }
         if (files.isEmpty()) {
             return new AgentClient(endpoint, timeout, Optional.empty());
@@ -90,7 +91,7 @@ final class CallOptions {
         return new AgentClient(Endpoint.https(endpoint.hostPort()), timeout, Optional.of(tls));
     }
 
-    private static ClientTls identity(TlsFiles files) {
+    static ClientTls identity(TlsFiles files) {
         try {
             TlsIdentity identity =
                     TlsIdentity.open(files, Optional.empty(), InstantSource.system(), new TlsIdentity.Listener() {});

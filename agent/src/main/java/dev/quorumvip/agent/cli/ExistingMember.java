@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record ExistingMember(AgentService service, Optional<NodeStatus> status) {
     static ExistingMember of(AgentService service, Endpoint agent) {
-        try (NewMember member = new NewMember(agent)) {
+        try (NewMember member = new NewMember(service, agent)) {
             return new ExistingMember(service, Optional.of(member.client().get(Answers.STATUS, NodeStatus.class)));
         } catch (AgentCallException e) {
             return new ExistingMember(service, Optional.empty());

@@ -98,7 +98,7 @@ final class InitCommand extends PrintingCommand {
             throw wrongUsage(IpText.of(own.ip()) + " is the cluster address: a virtual IP needs a free address");
         }
         ClusterSecret secret = service.secret().orElseGet(JoinToken::generate);
-        try (NewMember member = new NewMember(endpoint)) {
+        try (NewMember member = new NewMember(service, endpoint)) {
             if (!founded) {
                 found(member, own, secret);
             }
@@ -124,7 +124,7 @@ final class InitCommand extends PrintingCommand {
                 && service.cluster().voters().size() == 1;
         if (interrupted) {
             service.startIfStopped();
-            try (NewMember member = new NewMember(endpoint)) {
+            try (NewMember member = new NewMember(service, endpoint)) {
                 awaitFounded(member);
             }
         }

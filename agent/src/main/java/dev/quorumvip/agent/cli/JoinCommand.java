@@ -60,6 +60,13 @@ final class JoinCommand extends PrintingCommand {
     private boolean witness;
 
     @Option(
+            names = "--certificate",
+            paramLabel = "BASE64",
+            description = "For the witness of a Kubernetes control plane: the certificate that 'quorumvip members add' "
+                    + "prints on a control-plane machine. Requires --witness.")
+    private @Nullable String certificate;
+
+    @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
             description = "The address at which other agents reach this machine. Default: bind-cluster from the "
@@ -82,6 +89,7 @@ final class JoinCommand extends PrintingCommand {
         ClusterAddress other = other();
         ClusterAddress own = own(other);
         ClusterSecret secret = secret();
+        Optional<WitnessCertificate> ofWitness = certificate();
         Endpoint endpoint = service.agent(agent);
         boolean admitted = service.isMember();
         if (admitted
@@ -89,13 +97,13 @@ final class JoinCommand extends PrintingCommand {
                         && service.hasSecret(secret))) {
             throw ExistingMember.of(service, endpoint).refusal();
         }
-        try (NewMember newcomer = new NewMember(endpoint)) {
+        if (admitted) {
+            service.startIfStopped();
+        } else {
+            ask(endpoint, own, other, plan(own, other, secret, ofWitness));
+        }
+        try (NewMember newcomer = new NewMember(service, endpoint)) {
             Admission admission = new Admission(newcomer.client(), own, other);
-            if (admitted) {
-                service.startIfStopped();
-            } else {
-                ask(admission, own, other, secret);
-            }
             print("Testing the cluster port in both directions ...");
             Optional<FailureTolerance> tolerance = admission.await();
             print("This machine is in the cluster:\n");
@@ -105,27 +113,51 @@ final class JoinCommand extends PrintingCommand {
         service.finish();
     }
 
-    private void ask(Admission admission, ClusterAddress own, ClusterAddress other, ClusterSecret secret)
-            throws AgentCallException, IOException {
-        service.requireUsableConfig();
-        checks.requireOwn(own);
+    private ServiceChange plan(
+            ClusterAddress own, ClusterAddress other, ClusterSecret secret, Optional<WitnessCertificate> ofWitness) {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("bind-cluster", own.toString());
         settings.put("join", List.of(other.toString()));
-        ServiceChange change =
-                service.plan(List.of(COMMAND, other.toString(), own.toString()), secret, witness, settings);
+        List<String> command = List.of(COMMAND, other.toString(), own.toString());
+        if (ofWitness.isPresent()) {
+            return service.planWitness(command, secret, ofWitness.get(), settings);
+        }
+        service.requireUsableConfig();
+        return service.plan(command, secret, witness, settings);
+    }
+
+    private void ask(Endpoint endpoint, ClusterAddress own, ClusterAddress other, ServiceChange change)
+            throws AgentCallException, IOException {
+        checks.requireOwn(own);
         checks.requireStartable(change, own);
         print("Connecting to " + other + " ...");
         checks.requireOpen(own, other);
         print("Starting the agent at " + own + " ...");
         AgentService.Undo undo = service.start(change);
         print("Asking to join ...");
-        Optional<String> refusal = admission.refusal();
+        Optional<String> refusal;
+        // Only now, because the client needs a witness's certificate.
+        try (NewMember newcomer = new NewMember(service, endpoint)) {
+            refusal = new Admission(newcomer.client(), own, other).refusal();
+        }
         if (refusal.isPresent() && undo.run()) {
             throw new CommandFailedException(
                     refusal.get() + ".\nThe agent was stopped and its previous files were restored. "
                             + "After you fix the cause, run 'quorumvip join' again.");
         }
+    }
+
+    private Optional<WitnessCertificate> certificate() throws IOException {
+        if (certificate == null) {
+            return Optional.empty();
+        }
+        if (!witness) {
+            throw wrongUsage("--certificate requires --witness: only a witness joins a control plane this way");
+        }
+        WitnessCertificate decoded = WitnessCertificate.decode(certificate)
+                .orElseThrow(() -> wrongUsage("--certificate: the value is incomplete or damaged. "
+                        + "Copy the whole command that 'quorumvip members add' prints"));
+        return Optional.of(decoded);
     }
 
     private ClusterSecret secret() {

@@ -1,11 +1,17 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.cli.manifest.StaticPodFiles;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +27,7 @@ final class MembersCommand extends PrintingCommand {
 
     private final Asking asking;
     private final AgentService service;
+    private final Path staticPod;
 
     MembersCommand() {
         this(Asking.onTerminal());
@@ -31,6 +38,12 @@ final class MembersCommand extends PrintingCommand {
     }
 
     MembersCommand(Asking asking, AgentService service) {
+        this(asking, service, Path.of(StaticPodFiles.DIRECTORY));
+    }
+
+    /** @param staticPod the directory of {@link StaticPodFiles} */
+    MembersCommand(Asking asking, AgentService service, Path staticPod) {
+        this.staticPod = staticPod;
         this.asking = asking;
         this.service = service;
     }
@@ -49,15 +62,27 @@ final class MembersCommand extends PrintingCommand {
     @Command(
             name = "add",
             description = "Print the command that adds another machine to the cluster. The output "
-                    + "contains the cluster secret. Run 'members add' as root on a member.")
-    void add(@Mixin ConnectionOptions connection) throws AgentCallException {
-        ClusterSecret secret = service.secret()
+                    + "contains the cluster secret. Run 'members add' as root on a member. In a Kubernetes control plane, the "
+                    + "command adds a witness, and also contains a private key.")
+    void add(@Mixin ConnectionOptions connection) throws AgentCallException, IOException {
+        TlsFiles ofPod = StaticPodFiles.tlsIn(staticPod);
+        boolean inPod = !Files.notExists(ofPod.key());
+        if (inPod && !Files.isReadable(ofPod.key())) {
+            throw new CommandFailedException(ofPod.key() + ": access denied. Run the command as root");
+        }
+        Optional<TlsFiles> tls = inPod ? Optional.of(ofPod) : service.witnessTls();
+        ClusterSecret secret = (inPod ? service.at(staticPod) : service)
+                .secret()
                 .orElseThrow(
                         () -> new CommandFailedException(
                                 "this machine has no cluster secret file. "
                                         + "Configure the other machine like this one, and set 'join:' to this machine's cluster address"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
-        print(JoinToken.command(ClusterAddress.parse(standing.node().clusterAddress()), secret));
+        print(JoinToken.command(ClusterAddress.parse(standing.node().clusterAddress()), secret)
+                + (tls.isPresent()
+                        ? " --witness --certificate "
+                                + WitnessCertificate.read(tls.get()).encoded()
+                        : ""));
     }
 
     @Command(

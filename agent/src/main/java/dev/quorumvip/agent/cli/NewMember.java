@@ -11,6 +11,7 @@ import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.client.Endpoint;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +31,9 @@ final class NewMember implements AutoCloseable {
     private final AgentClient client;
 
     /** @param endpoint its REST address */
-    NewMember(Endpoint endpoint) {
-        client = new AgentClient(endpoint, PATIENCE, Optional.empty());
+    NewMember(AgentService service, Endpoint endpoint) {
+        Optional<ClientTls> tls = service.witnessTls().map(CallOptions::identity);
+        client = new AgentClient(tls.isPresent() ? Endpoint.https(endpoint.hostPort()) : endpoint, PATIENCE, tls);
     }
 
     AgentClient client() {

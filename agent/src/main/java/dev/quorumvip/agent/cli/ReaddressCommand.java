@@ -133,7 +133,7 @@ final class ReaddressCommand extends PrintingCommand {
             return;
         }
         int voters = origin.voters().size();
-        try (NewMember member = new NewMember(service.agent(agent))) {
+        try (NewMember member = new NewMember(service, service.agent(agent))) {
             if (!member.joined()) {
                 throw new CommandFailedException(
                         "the agent is running at " + own + ", but the members at " + CommaList.of(origin.others())

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.app.config.ConfigKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +11,24 @@ import java.util.Optional;
  * @param command the words by which a second run recognizes an interrupted one
  * @param config the whole text of the configuration file
  * @param secret the content of {@code cluster.secret}; empty if the secret file stays as it is
+ * @param certificate empty unless the machine becomes the witness of a control plane
  */
-record ServiceChange(List<String> command, String config, Optional<ClusterSecret> secret) {
+record ServiceChange(
+        List<String> command, String config, Optional<ClusterSecret> secret, Optional<WitnessCertificate> certificate) {
+    private static final List<ConfigKey> TLS =
+            List.of(ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_CA_FILE);
+
+    ServiceChange with(WitnessCertificate added) {
+        return new ServiceChange(command, config, secret, Optional.of(added));
+    }
+
+    /** Whether it writes the file that this setting names. */
+    boolean writesFileOf(String setting) {
+        return (writesSecret() && setting.equals(ConfigKey.CLUSTER_SECRET_FILE.yaml()))
+                || (certificate.isPresent()
+                        && TLS.stream().anyMatch(key -> key.yaml().equals(setting)));
+    }
+
     boolean writesSecret() {
         return secret.isPresent();
     }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.files.WholeFile.Access;
+import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -30,6 +32,10 @@ record ServiceFiles(Path directory, String user) {
 
     Path secret() {
         return directory.resolve("cluster.secret");
+    }
+
+    TlsFiles witnessTls() {
+        return WitnessCertificate.filesIn(directory);
     }
 
     private Path marker() {
@@ -56,7 +62,7 @@ record ServiceFiles(Path directory, String user) {
         if (!Files.isWritable(existing)) {
             throw new AccessDeniedException(existing.toString());
         }
-        if (change.writesSecret()) {
+        if (change.writesSecret() || change.certificate().isPresent()) {
             var unused = owner();
         }
     }
@@ -79,10 +85,13 @@ record ServiceFiles(Path directory, String user) {
         WholeFile.write(marker(), String.join("\n", change.command()) + "\n", "rw-r--r--");
     }
 
-    /** The secret comes first, because the configuration names it. */
+    /** The secret and the certificate come first, because the configuration names them. */
     void write(ServiceChange change) throws IOException {
         if (change.secret().isPresent()) {
             WholeFile.write(secret(), line(change.secret().get()), file -> file.setOwner(owner()));
+        }
+        if (change.certificate().isPresent()) {
+            change.certificate().get().write(witnessTls(), file -> file.setOwner(owner()));
         }
         if (Files.exists(config())) {
             WholeFile.write(config(), change.config().getBytes(StandardCharsets.UTF_8), Access.like(config()));
@@ -100,7 +109,15 @@ record ServiceFiles(Path directory, String user) {
 
     /** The files that the change replaces, whether they exist or not. */
     List<Path> replacedBy(ServiceChange change) {
-        return change.writesSecret() ? List.of(config(), secret()) : List.of(config());
+        List<Path> replaced = new ArrayList<>(List.of(config()));
+        if (change.writesSecret()) {
+            replaced.add(secret());
+        }
+        if (change.certificate().isPresent()) {
+            TlsFiles tls = witnessTls();
+            replaced.addAll(List.of(tls.certificate(), tls.key(), tls.authorities()));
+        }
+        return replaced;
     }
 
     /** Takes the change back. {@code existed} lists the files that were there before {@link #begin}. */

@@ -38,7 +38,7 @@ record SetupChecks(AgentService service, LocalMachine machine) {
         ConfigInspection config = inspect(change);
         List<String> problems = new ArrayList<>();
         for (ConfigProblem problem : config.problems()) {
-            if (!change.writesSecret() || !problem.key().equals(ConfigKey.CLUSTER_SECRET_FILE.yaml())) {
+            if (!change.writesFileOf(problem.key())) {
                 // The lines of the draft are not those of the file.
                 problems.add(new ConfigProblem(
                                 problem.key(),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Changes top-level settings of a configuration file, and keeps the other settings and the comments. */
 public final class ConfigEdit {
@@ -57,6 +58,26 @@ public final class ConfigEdit {
                         && !value.json().isNull()
                 ? Optional.of(value.text())
                 : Optional.empty();
+    }
+
+    /** The labels as {@code NAME=VALUE}, whichever way the file writes them. */
+    public List<String> labels() {
+        YamlValue value = fields.get(ConfigKey.LABELS.yaml());
+        List<String> labels = new ArrayList<>();
+        if (value instanceof YamlValue.Mapping mapping) {
+            mapping.fields()
+                    .forEach((name, text) ->
+                            labels.add(name + "=" + (text instanceof YamlValue.Scalar scalar ? scalar.text() : "")));
+        } else if (value instanceof YamlValue.Sequence sequence) {
+            sequence.json().forEach(entry -> labels.add(entry.asText()));
+        } else {
+            get(ConfigKey.LABELS).stream()
+                    .flatMap(text -> Stream.of(text.split(",")))
+                    .map(String::strip)
+                    .filter(label -> !label.isEmpty())
+                    .forEach(labels::add);
+        }
+        return labels;
     }
 
     /** The text with these settings, and without the {@code removed} ones. */

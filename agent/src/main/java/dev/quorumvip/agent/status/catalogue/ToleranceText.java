@@ -46,7 +46,9 @@ public final class ToleranceText {
             case TOO_FEW_MEMBERS ->
                 only + "add " + (limit.nodes().size() == 2 ? "a third machine" : "two more machines")
                         + " with 'quorumvip members add'. One of the three machines may be a witness";
-            case SMALL_CONTROL_PLANE -> only + "only control-plane machines and witnesses vote, so run three in all";
+            case SMALL_CONTROL_PLANE ->
+                only
+                        + "only control-plane machines and witnesses vote, so run three in all. 'quorumvip members add' adds a witness";
             case SILENT ->
                 nodes
                         + " cannot be reached. Start the agent there and open its cluster port. Alternatively, add a machine";
