@@ -50,7 +50,7 @@ public final class LeaderController implements SessionExpiry.Listener {
     /** A cluster is not considered idle for this long after a log entry or a change of leader. */
     static final Duration CALM_AFTER = Duration.ofSeconds(10);
 
-    /** The delay between the turns of candidates. Much longer than an election takes. */
+    /** The delay between the turns of candidates. Much longer than a pre-vote takes, which needs no disk. */
     private static final Duration TURN = Duration.ofMillis(100);
 
     private static final Duration NOTHING_DUE = Duration.ofSeconds(1);
@@ -119,7 +119,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         this.losses = new LinkLosses(node -> peers.heardWithin(node, liveSpan, loop.now()));
         this.inputs = new PlacementInputs(peers, ages, levels, failures, losses);
         this.successors = new SuccessorChooser(peers, ages, losses, eligibleSpan);
-        this.expiry = new SessionExpiry(self, loop, outbox, ownVoter, ages, liveSpan, this);
+        this.expiry = new SessionExpiry(self, loop, outbox, ownVoter, ages, this::firstRenewalWithin, this);
         this.membership = new MembershipController(
                 self, loop, outbox, consensus, peers, ownVoter, levels, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
@@ -130,6 +130,15 @@ public final class LeaderController implements SessionExpiry.Listener {
                 consensus,
                 (vip, assignment) -> inputs.arrived(vip) || timings.knows(assignment.grant()),
                 timings::expects);
+    }
+
+    /** A node learns that its session is open from the answer to its proposal. If it had to repeat that, some commits later. */
+    private Duration firstRenewalWithin() {
+        return withSyncs(liveSpan, 4);
+    }
+
+    private Duration withSyncs(Duration span, int syncs) {
+        return span.plusNanos(syncs * consensus.slowestSync().toNanos());
     }
 
     public boolean leading() {
@@ -369,7 +378,7 @@ public final class LeaderController implements SessionExpiry.Listener {
     public CompletableFuture<Void> handOver() {
         stopping = true;
         CompletableFuture<Void> done = new CompletableFuture<>();
-        handOver(loop.now() + HAND_OVER_WITHIN.toNanos(), done);
+        handOver(loop.now() + withSyncs(HAND_OVER_WITHIN, 2).toNanos(), done);
         return done;
     }
 

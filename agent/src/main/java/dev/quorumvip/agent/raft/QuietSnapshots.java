@@ -11,6 +11,9 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 final class QuietSnapshots {
     private static final Duration QUIET = Duration.ofSeconds(2);
 
+    /** No entry is applied while a snapshot is written, so a pause within a failover must not count as quiet. */
+    private static final int FAILOVER_SYNCS = 10;
+
     /** Fewer entries are not worth a snapshot. */
     private static final int ENTRIES_MIN = 20;
 
@@ -32,7 +35,9 @@ final class QuietSnapshots {
             applied = index;
             sinceNanos = now;
             asked = false;
-        } else if (!asked && now - sinceNanos > QUIET.toNanos()) {
+        } else if (!asked
+                && now - sinceNanos
+                        > local.disks().extend(QUIET, FAILOVER_SYNCS).toNanos()) {
             asked = true;
             take();
         }

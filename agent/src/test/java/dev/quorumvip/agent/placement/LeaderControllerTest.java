@@ -354,6 +354,17 @@ class LeaderControllerTest {
     }
 
     @Test
+    void givesANewSessionMoreTimeOnSlowDisks() {
+        log.slowDisk(Duration.ofSeconds(1));
+        log.append(new Command.AddMember(D, "d", address(D)), new Command.OpenSession(session(D, 1)));
+        bench.run(() -> controller.observe(log.state()));
+        keepAliveFor(LIVE.plusMillis(3_900), A, B, C);
+        assertThat(outbox.take(Message.Close.class)).isEmpty();
+        keepAliveFor(Duration.ofMillis(200), A, B, C);
+        assertThat(outbox.take(Message.Close.class)).contains(new Message.Close(CLUSTER, session(D, 1), V3, true));
+    }
+
+    @Test
     void closesNothingThatItHasNotSeenOpenInTheLog() {
         log.append(new Command.AddMember(D, "d", address(D)), new Command.OpenSession(session(D, 1)));
         keepAliveFor(LIVE.multipliedBy(2), A, B, C);

@@ -93,6 +93,28 @@ class DurableVoteTest {
         }
     }
 
+    @Test
+    void aRestartedPeerDoesNotWriteEarlierConfigurationsAgain() throws Exception {
+        Path own = directory.resolve("restarted");
+        TestPeer before = TestPeer.founder(2, own);
+        try (before) {
+            TestPeer.grow(before, peer);
+            before.change(TestPeer.members(before));
+            before.foundCluster();
+        }
+
+        List<Path> synced = Fsyncs.during(own, () -> {
+            try (TestPeer again = TestPeer.again(before, own)) {
+                return TestPeer.leaderOf(again);
+            }
+        });
+
+        assertThat(synced)
+                .extracting(path -> String.valueOf(path.getFileName()))
+                .contains("raft-meta.tmp")
+                .doesNotContain("raft-meta.conf.tmp");
+    }
+
     /** The peer hears nothing more from its leader, and gets that one's vote. */
     @Test
     void aCandidatesOwnVoteIsOnDiskBeforeItLeads() throws Exception {

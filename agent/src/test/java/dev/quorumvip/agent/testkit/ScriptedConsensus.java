@@ -38,6 +38,7 @@ public final class ScriptedConsensus implements Consensus {
     private volatile SortedMap<NodeId, RaftMember> raftMembers = new TreeMap<>();
     private volatile boolean starting;
     private volatile Optional<CompletableFuture<byte[]>> answer = Optional.empty();
+    private volatile Duration slowestSync = Duration.ZERO;
     private boolean atOnce;
 
     private record Proposal(List<Command> commands, CompletableFuture<List<Outcome>> answer) {}
@@ -45,6 +46,15 @@ public final class ScriptedConsensus implements Consensus {
     /** From now on proposals commit as they come. */
     public synchronized void commitAtOnce() {
         atOnce = true;
+    }
+
+    public void slowDisk(Duration sync) {
+        slowestSync = sync;
+    }
+
+    @Override
+    public Duration slowestSync() {
+        return slowestSync;
     }
 
     /** The peer is being started: requests fail until somebody has waited for it. */

@@ -77,6 +77,9 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     /** How long a stopping agent waits for its releases to commit. */
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
+    /** With slow disks it waits for so many syncs more, because a leadership transfer may be under way. */
+    private static final int HAND_BACK_SYNCS = 6;
+
     /**
      * A machine on which one kernel call takes longer than this is considered broken. It still votes, but lets its own lease
      * expire.
@@ -181,6 +184,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     @Override
     public void start() {
         holder.start();
+        parts.leaseVoter().expect(parts.fence().plan().promise());
         renewals.renew();
         parts.loop().every(COUNT_LEVEL, () -> {
             countLevel();
@@ -375,7 +379,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     @Override
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> released = holder.stop();
-        parts.loop().after(HAND_BACK, () -> released.completeExceptionally(new TimeoutException()));
+        Duration handBack = HAND_BACK.plus(parts.consensus().slowestSync().multipliedBy(HAND_BACK_SYNCS));
+        parts.loop().after(handBack, () -> released.completeExceptionally(new TimeoutException()));
         CompletableFuture<Void> dispensable =
                 departure.begin(session.epoch(), session.voters(), level().covers(FeatureLevel.THIRD));
         return CompletableFuture.allOf(

@@ -32,6 +32,8 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     enum Awaits implements OfCluster {
         INSTRUCTION,
         INITIAL_PEERS,
+        /** The other nodes answer, and the founding or the admission is being written. */
+        WRITES,
         /** A cluster may still know this address. */
         CONTACT,
         /** The founder of a recovered cluster waits until the old cluster's leases have expired. */

@@ -472,8 +472,14 @@ abstract class AgentControlPlane implements ControlPlane {
         }
     }
 
+    /** A change may wait for the previous batch of changes, and then for another entry. */
+    @Override
+    public Duration slowDiskAllowance() {
+        return consensus.slowestSync().multipliedBy(3);
+    }
+
     private Outcome commit(Command command) throws InterruptedException, ExecutionException, TimeoutException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + PATIENCE.plus(slowDiskAllowance()).toNanos();
         consensus.awaitStart(PATIENCE.dividedBy(2));
         CompletableFuture<Outcome> proposed = proposals.propose(command);
         try {

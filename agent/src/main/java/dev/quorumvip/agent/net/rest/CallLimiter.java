@@ -9,6 +9,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Limits how many handlers run at once, and how long each may take.
@@ -19,13 +20,13 @@ import java.util.concurrent.TimeoutException;
 final class CallLimiter {
     private final String name;
     private final Semaphore places;
-    private final Duration deadline;
+    private final Supplier<Duration> deadlines;
 
     /** @param name what the limited requests are called in threads and messages */
-    CallLimiter(String name, int places, Duration deadline) {
+    CallLimiter(String name, int places, Supplier<Duration> deadlines) {
         this.name = name;
         this.places = new Semaphore(places);
-        this.deadline = deadline;
+        this.deadlines = deadlines;
     }
 
     /** Runs the handler. If it rejects the request, has no place or takes too long, the answer says so. */
@@ -33,6 +34,7 @@ final class CallLimiter {
         if (!places.tryAcquire()) {
             return Problems.unavailable(ProblemReason.BUSY, "too many " + name + " requests are running; try again");
         }
+        Duration deadline = deadlines.get();
         FutureTask<Response> task = new FutureTask<>(() -> handler.handle(request));
         Threads.task("rest-" + name).start(() -> {
             try {

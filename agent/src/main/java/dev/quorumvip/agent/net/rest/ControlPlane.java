@@ -15,6 +15,7 @@ import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,11 @@ import java.util.SortedMap;
  * <p>{@code idOrName} is a member's number in decimal, or its name. If both match, the number wins.
  */
 public interface ControlPlane extends Probes {
+    /** How much longer than {@link HttpLimits#HANDLING} a change may take, because the cluster's disks are slow. */
+    default Duration slowDiskAllowance() {
+        return Duration.ZERO;
+    }
+
     /** All that this node can confirm. */
     NodeStatus status();
 

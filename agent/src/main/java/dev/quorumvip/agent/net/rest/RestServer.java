@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class RestServer implements AutoCloseable {
     private final Router router;
     private final Optional<TlsIdentity> tls;
     private final Optional<LongPredicate> administrators;
-    private final Duration handling;
+    private final Supplier<Duration> handling;
     private final WriteTimeout writes;
     private final Duration ending;
     private final StreamLimiter streams = new StreamLimiter(HttpLimits.STREAMS);
@@ -58,7 +59,7 @@ public final class RestServer implements AutoCloseable {
                 routes(plane, metrics, HttpLimits.HEARTBEAT),
                 tls,
                 administrators,
-                HttpLimits.HANDLING,
+                () -> HttpLimits.HANDLING.plus(plane.slowDiskAllowance()),
                 HttpLimits.WRITING,
                 ENDING);
     }
@@ -73,7 +74,7 @@ public final class RestServer implements AutoCloseable {
             Router router,
             Optional<TlsIdentity> tls,
             Optional<LongPredicate> administrators,
-            Duration handling,
+            Supplier<Duration> handling,
             Duration writing,
             Duration ending) {
         this.bind = bind;
@@ -90,7 +91,13 @@ public final class RestServer implements AutoCloseable {
         Router router = new Router();
         new ProbeRoutes(probes, metrics).addTo(router);
         return new RestServer(
-                bind, router, Optional.empty(), Optional.empty(), HttpLimits.HANDLING, HttpLimits.WRITING, ENDING);
+                bind,
+                router,
+                Optional.empty(),
+                Optional.empty(),
+                () -> HttpLimits.HANDLING,
+                HttpLimits.WRITING,
+                ENDING);
     }
 
     /** Starts listening. May be called only once. */

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ public final class ClusterBootstrap {
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(250);
     private static final Duration FOUNDING_TICK = Duration.ofMillis(50);
+    private static final Duration CONTACT_LASTS = Duration.ofSeconds(2);
     private static final Duration LOG_AGAIN = Duration.ofSeconds(10);
 
     /** Receives the result, once. */
@@ -71,6 +73,10 @@ public final class ClusterBootstrap {
     private Optional<String> lastAnswer = Optional.empty();
     private boolean refused;
     private long answerLoggedAt;
+
+    /** A member asks for the feature level in reply to each join request, before it proposes the admission. */
+    private OptionalLong askedLevelAt = OptionalLong.empty();
+
     private boolean asking;
     private boolean done;
 
@@ -108,12 +114,23 @@ public final class ClusterBootstrap {
         if (state == MembershipState.UNFORMED) {
             return Diagnostic.Awaits.INSTRUCTION;
         }
+        if (done || (lastAnswer.isEmpty() && othersAnswer())) {
+            return Diagnostic.Awaits.WRITES;
+        }
         if (state == MembershipState.FORMING) {
             return Diagnostic.Awaits.INITIAL_PEERS;
         }
         return contacts.isEmpty()
                 ? Diagnostic.Awaits.CONTACT
                 : new Diagnostic.NotAdmitted(List.copyOf(contacts), refused, lastAnswer);
+    }
+
+    /** Whether the network and the secret evidently work. */
+    private boolean othersAnswer() {
+        long now = loop.now();
+        return founding != null
+                ? founding.hasMajority(now)
+                : askedLevelAt.isPresent() && now - askedLevelAt.getAsLong() < CONTACT_LASTS.toNanos();
     }
 
     /** Takes part in founding a cluster together with others. */
@@ -161,8 +178,10 @@ public final class ClusterBootstrap {
             case Message.Founding step -> founding(sender, from, step);
             case Message.Beacon beacon ->
                 heardCluster(List.copyOf(beacon.voters().members().values()));
-            case Message.AskLevel ask ->
+            case Message.AskLevel ask -> {
+                askedLevelAt = OptionalLong.of(loop.now());
                 outbox.send(from, new Message.LevelReply(ask.clusterId(), 0, ask.level(), FeatureLevel.NEWEST, false));
+            }
             case Message.InCluster other -> heardCluster(List.of(from));
             case Message.Join join -> outbox.send(join.address(), new JoinAnswers(join).notInCluster());
         }

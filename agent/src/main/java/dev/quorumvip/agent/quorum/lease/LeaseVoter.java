@@ -79,6 +79,17 @@ public final class LeaseVoter {
                 && clock.getAsLong() - last.atNanos < Math.max(LULL.toNanos(), 2 * last.intervalNanos);
     }
 
+    /**
+     * Writes the length of the expected promises in advance. Otherwise a new voter would write it before its first ack, and on a
+     * slow disk all leases that need this ack would expire.
+     */
+    public void expect(Duration promise) {
+        if (promise.compareTo(VoterTable.LONGEST_PROMISE) <= 0 && table.expect(promise)) {
+            PromisedRecord record = table.record();
+            promises.promised(record, () -> table.written(record));
+        }
+    }
+
     /** Answers a renewal, after persisting the promise if necessary. */
     public void renew(Message.Renew renew, Knowledge known, Consumer<Message> reply) {
         long now = clock.getAsLong();

@@ -101,12 +101,18 @@ public final class VoterTable {
         promisedUntil
                 .computeIfAbsent(session, first -> new HashMap<>())
                 .merge(version, now + ClockRate.stretch(nanos), (a, b) -> b - a > 0 ? b : a);
+        // This also applies while an earlier answer's record is still being written: a restart before the write
+        // completes would forget this promise too.
+        return new RenewAnswer(Optional.empty(), expect(promise));
+    }
+
+    /** Prepares for promises of this length. Returns whether {@link #record()} must be written before one is given. */
+    public boolean expect(Duration promise) {
+        long nanos = promise.toNanos();
         if (nanos > record.longestPromiseNanos()) {
             record = record.withLongestPromise(nanos);
         }
-        // This also applies while an earlier answer's record is still being written: a restart before the write
-        // completes would forget this promise too.
-        return new RenewAnswer(Optional.empty(), nanos > longestOnDiskNanos);
+        return nanos > longestOnDiskNanos;
     }
 
     /** Handles the leader's request to close a session, or its dry run. */

@@ -141,6 +141,11 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     }
 
     @Override
+    public Duration slowestSync() {
+        return parts.consensus().slowestSync();
+    }
+
+    @Override
     public boolean raftPortsAreOpen() {
         return host.raftPortsAreOpen();
     }

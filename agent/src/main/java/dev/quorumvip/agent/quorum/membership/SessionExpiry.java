@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -36,7 +37,7 @@ public final class SessionExpiry {
     private final Outbox outbox;
     private final LeaseVoter ownVoter;
     private final SessionAges ages;
-    private final Duration liveSpan;
+    private final Supplier<Duration> firstRenewalWithin;
     private final Listener listener;
     private final ExpiryWatch expiry = new ExpiryWatch(ASK_AGAIN.toNanos());
     private final SettleWatch settle = new SettleWatch(SETTLE_AGAIN.toNanos());
@@ -47,7 +48,7 @@ public final class SessionExpiry {
             Outbox outbox,
             LeaseVoter ownVoter,
             SessionAges ages,
-            Duration liveSpan,
+            Supplier<Duration> firstRenewalWithin,
             Listener listener) {
         this.self = self;
         this.loop = loop;
@@ -55,7 +56,7 @@ public final class SessionExpiry {
 
         this.ownVoter = ownVoter;
         this.ages = ages;
-        this.liveSpan = liveSpan;
+        this.firstRenewalWithin = firstRenewalWithin;
         this.listener = listener;
     }
 
@@ -153,7 +154,7 @@ public final class SessionExpiry {
      * first renewal.
      */
     private long lapsesAt(SessionId session, long now) {
-        long shielded = ages.since(session, now) + liveSpan.toNanos();
+        long shielded = ages.since(session, now) + firstRenewalWithin.get().toNanos();
         long promised = ownVoter.table().promisedUntil(session, now).orElse(now);
         return promised - shielded >= 0 ? promised : shielded;
     }

@@ -48,6 +48,9 @@ public final class RecoveryProtocol {
     /** A majority that has answered for this long has had time to start its Raft peers and elect a leader. */
     private static final Duration STARTING = Duration.ofSeconds(10);
 
+    /** Slow disks add the syncs of a start, of a split election and its repetition, and of the first sessions. */
+    private static final int STARTING_SYNCS = 30;
+
     /** A startup or an election is shorter than this, and needs no survey. */
     private static final Duration LASTING = Duration.ofSeconds(2);
 
@@ -77,6 +80,11 @@ public final class RecoveryProtocol {
         /** False if a running member's Raft port is known to be blocked. */
         default boolean raftPortsAreOpen() {
             return true;
+        }
+
+        /** How long a sync takes on the slowest disk of the Raft peers; zero if all are fast. */
+        default Duration slowestSync() {
+            return Duration.ZERO;
         }
 
         Optional<VoterSet> voters();
@@ -247,7 +255,9 @@ public final class RecoveryProtocol {
         // Leases need no leader. If the others could renew them, only a notice that may be lost would end those leases.
         boolean stalled = !survey.othersAreMajority()
                 && latest.filter(before -> !hasNewcomer(survey, before)).isPresent()
-                && loop.now() - unchangedSince > STARTING.toNanos()
+                && loop.now() - unchangedSince
+                        > STARTING.toNanos()
+                                + STARTING_SYNCS * host.slowestSync().toNanos()
                 && host.raftPortsAreOpen();
         return stalled ? Outage.Kind.STALLED : Outage.Kind.ELECTING;
     }

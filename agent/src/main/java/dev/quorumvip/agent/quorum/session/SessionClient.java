@@ -79,7 +79,7 @@ public final class SessionClient {
      */
     private static final int PROBE_AFTER = 5;
 
-    /** A replica learns of a commit with the next heartbeat, so a shorter lag is normal. */
+    /** A replica learns of a commit with the next heartbeat, so a shorter lag is normal. A slow disk adds two syncs. */
     private static final Duration LAG_ALLOWED = Duration.ofSeconds(1);
 
     /** The session's callbacks into the agent. */
@@ -260,7 +260,9 @@ public final class SessionClient {
 
     /** Whether this node's replica of the log has lagged behind the voters' replicas for longer than a commit takes. */
     public boolean lagsAt(long now) {
-        return behind && now - behindSince > LAG_ALLOWED.toNanos();
+        return behind
+                && now - behindSince
+                        > LAG_ALLOWED.toNanos() + 2 * consensus.slowestSync().toNanos();
     }
 
     /** Whether a majority answers this node and its log keeps up with theirs. */

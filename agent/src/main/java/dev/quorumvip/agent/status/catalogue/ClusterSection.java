@@ -34,6 +34,10 @@ final class ClusterSection {
                         "send the instruction. In Kubernetes, the operator sends it, so read the operator's log");
             case Diagnostic.Awaits.INITIAL_PEERS ->
                 noCluster("waits for a majority of the initial peers", CHECK_OTHERS);
+            case Diagnostic.Awaits.WRITES ->
+                noCluster(
+                        "waits until its membership is written to disk",
+                        "wait. With slow disks, this can take a minute. If this persists, read the logs of the other agents");
             case Diagnostic.Awaits.CONTACT ->
                 noCluster("is waiting briefly in case an existing cluster contacts it", CHECK_OTHERS);
             case Diagnostic.Awaits.OLD_LEASES ->

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ public final class WholeFileStorage extends RaftStorageImpl {
     private final Vote vote = new Vote();
 
     /** What this process last wrote to the configuration file, or found there. */
-    private @Nullable RaftConfigurationProto storedPeers;
+    private @Nullable LogEntryProto stored;
 
     private WholeFileStorage(RaftProperties settings, RaftGroupId group, Writer writer) {
         super(
@@ -55,7 +54,7 @@ public final class WholeFileStorage extends RaftStorageImpl {
         Path file = getStorageDir().getMetaConfFile().toPath();
         if (Files.exists(file)) {
             synchronized (this) {
-                storedPeers = LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
+                stored = LogEntryProto.parseFrom(Files.readAllBytes(file));
             }
         }
     }
@@ -71,21 +70,28 @@ public final class WholeFileStorage extends RaftStorageImpl {
     }
 
     /**
-     * Skips a configuration with the same peers. Each new leader repeats the configuration, and would wait for that write.
+     * Skips needless writes, for which a leader would wait: each new leader repeats the configuration, and a restarted peer
+     * applies the earlier ones again.
      *
      * <p>Ratis calls this on two threads, for an entry and for a leader's snapshot. They must not share the temporary file.
      */
     @Override
     public synchronized void writeRaftConfiguration(LogEntryProto configuration) {
-        if (configuration.getConfigurationEntry().equals(storedPeers)) {
+        if (stored != null && addsNothing(configuration, stored)) {
             return;
         }
         try {
             writer.replace(getStorageDir().getMetaConfFile().toPath(), configuration.toByteArray());
-            storedPeers = configuration.getConfigurationEntry();
+            stored = configuration;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Only applied entries have a term. The configuration that comes with a snapshot may be uncommitted. */
+    private static boolean addsNothing(LogEntryProto next, LogEntryProto stored) {
+        boolean earlier = next.getTerm() > 0 && stored.getTerm() > 0 && next.getIndex() < stored.getIndex();
+        return earlier || next.getConfigurationEntry().equals(stored.getConfigurationEntry());
     }
 
     /** A candidate writes its own vote without Ratis' lock, while another candidate's request may already raise the term. */

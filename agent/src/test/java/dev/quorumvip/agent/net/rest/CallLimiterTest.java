@@ -23,7 +23,7 @@ class CallLimiterTest {
 
     @Test
     void returnsTheHandlersResponse() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 1, Duration.ofMinutes(1));
+        CallLimiter limiter = new CallLimiter("test", 1, () -> Duration.ofMinutes(1));
         for (int round = 0; round < 100; round++) {
             awaitPlace(limiter);
         }
@@ -31,7 +31,7 @@ class CallLimiterTest {
 
     @Test
     void answersARejectedRequestAndPassesOnABug() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 10, Duration.ofMinutes(1));
+        CallLimiter limiter = new CallLimiter("test", 10, () -> Duration.ofMinutes(1));
         Response rejected = limiter.call(
                 request -> {
                     throw new ClusterUnavailableException("none");
@@ -48,7 +48,7 @@ class CallLimiterTest {
 
     @Test
     void interruptsAfterTheDeadline() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 10, Duration.ofMillis(50));
+        CallLimiter limiter = new CallLimiter("test", 10, () -> Duration.ofMillis(50));
         CountDownLatch interrupted = new CountDownLatch(1);
         Handler endless = request -> {
             try {
@@ -66,7 +66,7 @@ class CallLimiterTest {
 
     @Test
     void aHandlerThatIgnoresTheInterruptKeepsItsPlace() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 1, Duration.ofMillis(50));
+        CallLimiter limiter = new CallLimiter("test", 1, () -> Duration.ofMillis(50));
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         Handler stubborn = request -> {

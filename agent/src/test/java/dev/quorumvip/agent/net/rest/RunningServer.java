@@ -86,7 +86,7 @@ public final class RunningServer implements AutoCloseable {
                 RestServer.routes(other.orElse(plane), registry, HEARTBEAT),
                 tls,
                 Optional.empty(),
-                handling,
+                () -> handling,
                 writing,
                 Duration.ofSeconds(10));
         try {

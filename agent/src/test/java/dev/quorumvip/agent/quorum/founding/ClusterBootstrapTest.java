@@ -10,6 +10,8 @@ import static dev.quorumvip.agent.testkit.Sample.renewal;
 import static dev.quorumvip.agent.testkit.Sample.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.finding.Diagnostic;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,27 @@ class ClusterBootstrapTest {
                 .containsExactly(new Message.Join(D, "d", address(D), Optional.of(C)));
         bench.run(() -> still.received(A, address(A), accepted(D)));
         assertThat(ended).containsExactly("joined " + CLUSTER + " v3");
+    }
+
+    @Test
+    void blamesNeitherNetworkNorSecretWhileAMemberAnswers() {
+        bench.run(() -> bootstrap.join(List.of(address(A))));
+        receive(A, new Message.AskLevel(CLUSTER, FeatureLevel.NEWEST));
+        assertThat(bootstrap.waitingFor()).isEqualTo(Diagnostic.Awaits.WRITES);
+
+        bench.advance(Duration.ofSeconds(3));
+        assertThat(bootstrap.waitingFor()).isInstanceOf(Diagnostic.NotAdmitted.class);
+    }
+
+    @Test
+    void blamesNeitherNetworkNorSecretWhileAMajorityOfTheInitialPeersAnswers() {
+        List<ClusterAddress> peers = List.of(address(A), address(B), address(D));
+        bench.run(() -> bootstrap.foundWithPeers(
+                new FoundingMachine(D, address(D), peers, FoundingRecord.EMPTY, new Random(1))));
+        assertThat(bootstrap.waitingFor()).isEqualTo(Diagnostic.Awaits.INITIAL_PEERS);
+
+        receive(A, new Message.Founding.Hello(A, address(A)));
+        assertThat(bootstrap.waitingFor()).isEqualTo(Diagnostic.Awaits.WRITES);
     }
 
     @Test

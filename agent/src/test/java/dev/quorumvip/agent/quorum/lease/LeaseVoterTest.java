@@ -49,6 +49,23 @@ class LeaseVoterTest {
     }
 
     @Test
+    void answersItsFirstRenewalAtOnceIfItExpectedThatPromise() {
+        voter.expect(PROMISE);
+        journal.confirm();
+        voter.expect(PROMISE);
+        renew(S1, PROMISE);
+        assertThat(replies).hasSize(1);
+        assertThat(journal.promised()).hasSize(1);
+    }
+
+    @Test
+    void answersNoExpectedRenewalBeforeThePromiseIsOnDisk() {
+        voter.expect(PROMISE);
+        renew(S1, PROMISE);
+        assertThat(replies).isEmpty();
+    }
+
+    @Test
     void answersFurtherRenewalsAtOnce() {
         renew(S1, PROMISE);
         journal.confirm();

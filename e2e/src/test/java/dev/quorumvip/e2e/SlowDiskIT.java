@@ -1,0 +1,53 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quorumvip.e2e.agent.SlowDisks;
+import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A cluster with the default lease, whose disks are slow from the first start. An election is longer than its timeout. */
+@Tag("thorough")
+class SlowDiskIT extends ClusterFixture {
+    private static final Duration SYNC = Duration.ofMillis(300);
+
+    @BeforeAll
+    static void needsACompiler() {
+        int status = Programs.attempt(List.of("sh", "-c", "command -v cc"), Duration.ofMinutes(1))
+                .exitCode();
+        assumeTrue(status == 0, "there is no C compiler to build the library that delays syncs");
+    }
+
+    @Override
+    void form() throws Exception {
+        cluster.useDefaultLease();
+        SlowDisks.install(cluster, cluster.directory()).delayBy(SYNC);
+        super.form();
+    }
+
+    @Test
+    void isFoundedAndSurvivesItsLeaderWithoutOfferingARecovery() {
+        Node leader = cluster.awaitPresent("a leader", cluster::leader);
+        List<Node> others = allBut(leader);
+
+        cluster.agent(leader).kill();
+
+        cluster.awaitTrue("a change is committed", () -> {
+            assertThat(others)
+                    .allSatisfy(node ->
+                            assertThat(rest(node).get("/v1/status").body()).doesNotContain("quorumvip recover"));
+            return rest(others.getFirst())
+                            .request("PUT", "/v1/vips/other", "{\"address\":\"10.77.0.61/24\"}")
+                            .status()
+                    == 202;
+        });
+        awaitServed(Instant.now());
+    }
+}
