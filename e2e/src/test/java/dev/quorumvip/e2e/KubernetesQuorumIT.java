@@ -129,8 +129,17 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
         Node survivor = allBut(holder()).getFirst();
         allBut(survivor).forEach(cluster::kill);
-        awaitCondition(NAME, ConditionType.QUORUM_AVAILABLE, "False QuorumLost");
-        requestRecovery(lost);
+        String advice = message(
+                awaitStatus(
+                        NAME,
+                        "recommends a recovery",
+                        status -> condition(status, ConditionType.QUORUM_AVAILABLE)
+                                        .equals("False QuorumLost")
+                                && message(status, ConditionType.READY).contains("run: kubectl ")),
+                ConditionType.READY);
+        kubernetes
+                .kubectl()
+                .run(advice.replaceFirst("(?s).*run: kubectl ([^\n]*).*", "$1").split(" ", -1));
 
         awaitEvent("Recovered", "recovered on node " + survivor);
         assertThat(awaitServed(Instant.now())).isEqualTo(survivor);

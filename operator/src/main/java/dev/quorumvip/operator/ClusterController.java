@@ -7,11 +7,13 @@ import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
+import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.FormationPlanner;
 import dev.quorumvip.operator.formation.FormationStep;
 import dev.quorumvip.operator.formation.Founding;
 import dev.quorumvip.operator.formation.FoundingRecordStore;
+import dev.quorumvip.operator.formation.Recovery;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.members.MemberStep;
 import dev.quorumvip.operator.members.NodeConditions;
@@ -21,9 +23,11 @@ import dev.quorumvip.operator.members.NodeSource;
 import dev.quorumvip.operator.quorum.AgentSight;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
+import dev.quorumvip.operator.quorum.Reach;
 import dev.quorumvip.operator.vip.Orphans;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +78,7 @@ final class ClusterController extends Loop {
     private final FoundingRecordStore store;
     private final Predicate<QuorumView> recovery;
     private final FormationPlanner formation;
+    private final String recoverCommand;
     private final String zoneLabel;
     private final Orphans orphans;
     private final BooleanSupplier mandate;
@@ -89,6 +94,11 @@ final class ClusterController extends Loop {
     private final Supplier<Optional<Set<List<NodeExpression>>>> conditions;
     private final Map<String, Long> reported = new HashMap<>();
     private final Map<String, String> failures = new HashMap<>();
+
+    /** The causes of the current iteration, and those of the last one. */
+    private final List<Cause> found = new ArrayList<>();
+
+    private volatile List<Cause> causes = List.of();
 
     /** Steps that the agents have accepted, but that may not appear in the view yet. */
     private final Map<MemberStep, Long> done = new HashMap<>();
@@ -121,7 +131,9 @@ final class ClusterController extends Loop {
         this.nodes = nodes;
         this.store = store;
         this.recovery = recovery;
-        this.formation = new FormationPlanner(settings.founders());
+        this.formation = new FormationPlanner(settings.founders(), settings.namespace());
+        this.recoverCommand = "kubectl -n " + settings.namespace() + " annotate configmap " + FoundingRecordStore.NAME
+                + " " + Recovery.REQUEST + "=";
         this.zoneLabel = settings.zoneLabel();
         this.orphans = orphans;
         this.report = report;
@@ -140,6 +152,11 @@ final class ClusterController extends Loop {
         return cluster;
     }
 
+    /** What keeps the cluster from forming, or a node from taking part. */
+    List<Cause> causes() {
+        return causes;
+    }
+
     @Override
     protected void turn() throws InterruptedException {
         tick();
@@ -147,9 +164,10 @@ final class ClusterController extends Loop {
     }
 
     void tick() {
+        found.clear();
         try {
             if (!nodes.known() || !pods.known()) {
-                say("the nodes and the agent Pods have not been listed yet");
+                await(Cause.note("the nodes and the agent Pods have not been listed yet"));
             } else if (watch.view().equals(QuorumView.NOTHING)) {
                 // If the agents are in two clusters, the view depends on the recorded cluster.
                 remember();
@@ -165,8 +183,11 @@ final class ClusterController extends Loop {
                 collectOrphans();
             }
         } catch (KubernetesClientException e) {
-            say("cannot use the Kubernetes API: " + Reason.of(e));
+            String why = "cannot use the Kubernetes API: " + Reason.of(e);
+            say(why);
+            found.add(Cause.note("the operator " + why));
         }
+        causes = List.copyOf(found);
     }
 
     private boolean isUpToDate() {
@@ -193,6 +214,10 @@ final class ClusterController extends Loop {
         Duration unchanged = Duration.ofNanos(nanos.getAsLong() - agentsSince);
         for (FormationStep step : formation.next(view.agents(), zones, Optional.ofNullable(known), unchanged)) {
             form(step);
+        }
+        if (view.reach() == Reach.NO_QUORUM) {
+            cluster.ifPresent(id -> found.add(
+                    Cause.note("if the missing nodes are permanently off or erased, run: " + recoverCommand + id)));
         }
     }
 
@@ -225,6 +250,15 @@ final class ClusterController extends Loop {
                         .log(first ? "founders chosen" : "founders were chosen by another operator");
                 known = null;
             }
+            case FormationStep.Replace(Founding lost, Founding founding) -> {
+                if (store.replace(lost, founding)) {
+                    LOG.atWarn()
+                            .addKeyValue("cluster", lost.clusterId().orElse(""))
+                            .addKeyValue("founders", founding.founders())
+                            .log("every member of the recorded cluster has lost its data; founding a new cluster");
+                }
+                known = null;
+            }
             case FormationStep.Remember(Founding founding) -> {
                 store.remember(founding);
                 LOG.atInfo()
@@ -237,8 +271,12 @@ final class ClusterController extends Loop {
             case FormationStep.Join(AgentPod agent, List<String> contacts) ->
                 tell(agent, "join", api -> api.join(contacts));
             case FormationStep.Report(AgentPod agent, String why) -> report(agent, why);
-            case FormationStep.Halt(String why) -> await(why, !isJustRecovered());
-            case FormationStep.Wait(String why) -> await(why, false);
+            case FormationStep.Halt(String reason, String why) ->
+                await(
+                        isJustRecovered()
+                                ? Cause.note("the agents are leaving the lost cluster")
+                                : Cause.warning(reason, why));
+            case FormationStep.Wait(String why) -> await(Cause.note(why));
         }
     }
 
@@ -253,6 +291,7 @@ final class ClusterController extends Loop {
         if (isJustRecovered()) {
             return;
         }
+        found.add(Cause.note("on node " + agent.node() + ", " + why));
         long now = nanos.getAsLong();
         Long before = reported.get(agent.node());
         if (before == null || now - before >= REPORT_AGAIN.toNanos()) {
@@ -266,11 +305,12 @@ final class ClusterController extends Loop {
     }
 
     /** Also drops the cached founding record, because a user may delete the record to end the wait. */
-    private void await(String why, boolean warning) {
-        if (!warning) {
-            say(why);
-        } else if (isNews(HALTED + why)) {
-            LOG.atWarn().addKeyValue("reason", why).log(HALTED);
+    private void await(Cause cause) {
+        found.add(cause);
+        if (!cause.warning()) {
+            say(cause.message());
+        } else if (isNews(HALTED + cause.message())) {
+            LOG.atWarn().addKeyValue("reason", cause.message()).log(HALTED);
         }
         known = null;
     }
@@ -386,6 +426,7 @@ final class ClusterController extends Loop {
                 return false;
             }
             String why = String.valueOf(e.getMessage());
+            found.add(Cause.note("the request '" + what + "' to the agent on node " + agent.node() + " fails: " + why));
             if (!why.equals(failures.put(what, why))) {
                 LOG.atWarn()
                         .addKeyValue("node", agent.node())

@@ -116,13 +116,13 @@ final class OperatorProcess {
                     settings.namespace(),
                     LEASE,
                     settings.identity(),
-                    mandate -> new ReconcilingTerm(kubernetes, settings, shown, metrics, mandate),
+                    mandate -> new ReconcilingTerm(kubernetes, settings, shown, metrics, keeper::causes, mandate),
                     System::nanoTime);
             contending.start();
             leadership = contending;
             ends.push(contending::close);
         } else {
-            Term term = new ReconcilingTerm(kubernetes, settings, shown, metrics, () -> true);
+            Term term = new ReconcilingTerm(kubernetes, settings, shown, metrics, keeper::causes, () -> true);
             term.start();
             alone = term;
             ends.push(term::shutDown);

@@ -5,10 +5,12 @@ import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.operator.agents.AgentConnections;
+import dev.quorumvip.operator.agents.PodDiagnosis;
 import dev.quorumvip.operator.agents.PodInformers;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
+import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.ConfigMapFoundingStore;
 import dev.quorumvip.operator.formation.Recovery;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,7 @@ final class ReconcilingTerm implements Term {
     private final KubernetesClient client;
     private final OperatorSettings settings;
     private final PodInformers pods;
+    private final PodDiagnosis diagnosis;
     private final NodeInformer nodes;
     private final AgentConnections agents;
     private final ServedResources served;
@@ -78,12 +82,16 @@ final class ReconcilingTerm implements Term {
     private final Thread starter = Thread.ofPlatform().name("reconciler-start").unstarted(this::startReconciling);
     private volatile boolean reconciling;
 
-    /** @param mandate whether no other replica can be leading */
+    /**
+     * @param secrets why the agents' Secrets cannot be created
+     * @param mandate whether no other replica can be leading
+     */
     ReconcilingTerm(
             KubernetesClient client,
             OperatorSettings settings,
             Optional<ClientTls> tls,
             MeterRegistry metrics,
+            Supplier<List<Cause>> secrets,
             BooleanSupplier mandate) {
         this.client = client;
         this.settings = settings;
@@ -109,6 +117,10 @@ final class ReconcilingTerm implements Term {
                 () -> vips().nodeConditions(),
                 mandate,
                 nanos);
+        diagnosis = new PodDiagnosis(client, pods, settings.namespace(), settings.agentSelector(), nanos);
+        watch.explainWith(() -> Stream.of(secrets.get(), diagnosis.causes(), keeper.causes())
+                .flatMap(List::stream)
+                .toList());
         poster = new EventPoster(
                 client, settings.identity(), () -> vips().known(), name -> vips().virtualIp(name), nanos, wall);
         reconciler = new VirtualIPReconciler(watch, agents, poster, nanos, wall, metrics);
@@ -147,6 +159,7 @@ final class ReconcilingTerm implements Term {
     @Override
     public void start() {
         pods.start();
+        diagnosis.start();
         nodes.start();
         poster.start();
         watch.start();
@@ -231,6 +244,7 @@ final class ReconcilingTerm implements Term {
     @Override
     public boolean live() {
         return watch.live()
+                && diagnosis.live()
                 && keeper.live()
                 && roster.live()
                 && mirror.live()
@@ -254,8 +268,19 @@ final class ReconcilingTerm implements Term {
     @Override
     public void close() {
         starter.interrupt();
-        List<AutoCloseable> parts =
-                List.of(services, keeper, roster, mirror, labeller, operator::stop, watch, poster, nodes, pods, agents);
+        List<AutoCloseable> parts = List.of(
+                services,
+                diagnosis,
+                keeper,
+                roster,
+                mirror,
+                labeller,
+                operator::stop,
+                watch,
+                poster,
+                nodes,
+                pods,
+                agents);
         for (AutoCloseable part : parts) {
             try {
                 part.close();

@@ -231,6 +231,10 @@ class ClusterControllerTest {
         awaitAnswers();
         keeper.tick();
         assertThat(changes()).isEmpty();
+        assertThat(keeper.causes())
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.message())
+                        .endsWith("run: kubectl -n quorum-vip delete configmap quorum-vip-cluster"));
 
         store.known = null;
         keeper.tick();
@@ -285,6 +289,11 @@ class ClusterControllerTest {
         public boolean decide(Founding founding) {
             known = founding;
             return true;
+        }
+
+        @Override
+        public boolean replace(Founding lost, Founding founding) {
+            return lost.equals(known) && decide(founding);
         }
 
         @Override

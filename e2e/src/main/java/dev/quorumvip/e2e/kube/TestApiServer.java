@@ -3,10 +3,12 @@ package dev.quorumvip.e2e.kube;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPStatus;
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.Relay;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.ApiServer;
@@ -228,6 +230,25 @@ public final class TestApiServer implements AutoCloseable {
     public OperatorReplica operatorOf(Path home, String identity, String... arguments) throws IOException {
         return OperatorReplica.start(
                 home, namespace, operatorKubeconfig(), logs.resolve(identity + ".log"), identity, arguments);
+    }
+
+    /** Runs the DaemonSet's init container, with its own rights. */
+    public Programs.Outcome prepareData(Path dataDir) throws IOException {
+        String account = "quorum-vip-agent";
+        Path kubeconfig = kubeconfigOf(account, directory.resolve("agent.kubeconfig"));
+        Path token = Files.writeString(
+                directory.resolve("agent.token"),
+                String.valueOf(Config.fromKubeconfig(kubeconfig.toFile()).getAutoOAuthToken()));
+        return namespace.attempt(
+                List.of(
+                        "env",
+                        "KUBECONFIG=" + kubeconfig,
+                        Launcher.path().resolveSibling("quorumvip-operator").toString(),
+                        "prepare-data",
+                        "--data-dir=" + dataDir,
+                        "--namespace=" + NAMESPACE,
+                        "--token-file=" + token),
+                Cluster.PATIENCE);
     }
 
     /** A way to the API server that can be closed. */

@@ -73,6 +73,13 @@ public final class PodInformers implements AgentPods, AutoCloseable {
         return byAddress.values().stream().sorted().toList();
     }
 
+    /** All agent Pods, including those without a node. */
+    List<Pod> all() {
+        return informers.stream()
+                .flatMap(informer -> informer.getStore().list().stream())
+                .toList();
+    }
+
     @Override
     public boolean known() {
         return !informers.isEmpty() && informers.stream().allMatch(SharedIndexInformer::hasSynced);

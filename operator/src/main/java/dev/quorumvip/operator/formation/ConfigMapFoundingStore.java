@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the founding in a ConfigMap, which is created once and whose founders are never changed. The ConfigMap also
+ * Records the founding in a ConfigMap, whose founders change only after its cluster is lost. The ConfigMap also
  * shows the current voters, and its annotations request a {@link Recovery}.
  *
  * @param namespace where the ConfigMap is
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record ConfigMapFoundingStore(KubernetesClient client, String namespace) implements FoundingRecordStore {
     private static final String FOUNDERS = "founders";
     private static final String CLUSTER = "clusterId";
+    private static final String MEMBERS = "memberAddresses";
 
     @Override
     public Optional<Founding> read() {
@@ -47,6 +48,19 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
     }
 
     @Override
+    public boolean replace(Founding lost, Founding founding) {
+        Optional<ConfigMap> there = get().filter(map -> founding(map).equals(lost));
+        there.ifPresent(map -> {
+            Map<String, @Nullable String> data = new HashMap<>();
+            map.getData().keySet().forEach(key -> data.put(key, null));
+            data.put(FOUNDERS, String.join(",", founding.founders()));
+            // With the version, the API server refuses the second of two operators.
+            merge(Map.of("metadata", Map.of("resourceVersion", map.getMetadata().getResourceVersion()), "data", data));
+        });
+        return there.isPresent();
+    }
+
+    @Override
     public void remember(Founding founding) {
         if (read().isEmpty()) {
             decide(founding);
@@ -58,9 +72,16 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
         }
     }
 
-    /** Shows who votes; an empty roster removes that. */
-    public void publish(Optional<Roster> roster) {
+    /**
+     * Shows who votes; an empty roster removes that.
+     *
+     * @param members the members' cluster addresses. If they are not known, the last known ones stay
+     */
+    public void publish(Optional<Roster> roster, List<String> members) {
         Map<String, @Nullable String> data = new HashMap<>();
+        if (!members.isEmpty()) {
+            data.put(MEMBERS, String.join(",", members));
+        }
         data.put("voters", roster.map(r -> String.join(",", r.voters())).orElse(null));
         data.put("spares", roster.map(r -> String.join(",", r.spares())).orElse(null));
         data.put(
@@ -125,10 +146,16 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
 
     static Founding founding(ConfigMap map) {
         Map<String, String> data = map.getData();
-        List<String> founders = Arrays.stream(data.getOrDefault(FOUNDERS, "").split(","))
+        return new Founding(
+                split(data.getOrDefault(FOUNDERS, "")),
+                Optional.ofNullable(data.get(CLUSTER)).filter(id -> !id.isEmpty()),
+                split(data.getOrDefault(MEMBERS, "")));
+    }
+
+    private static List<String> split(String list) {
+        return Arrays.stream(list.split(","))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())
                 .toList();
-        return new Founding(founders, Optional.ofNullable(data.get(CLUSTER)).filter(id -> !id.isEmpty()));
     }
 }

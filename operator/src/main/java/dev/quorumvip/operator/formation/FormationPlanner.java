@@ -26,13 +26,15 @@ import java.util.stream.Collectors;
  *   <li>If a running agent does not answer, no cluster is founded. The agent may be in a cluster that holds VIPs.
  *   <li>Founders are chosen once enough unformed agents answer. Fewer suffice if all agents have answered for a while,
  *       or all running agents for longer.
- *   <li>If all agents of the recorded cluster are lost, nothing happens. One may still be alive, and a second cluster
+ *   <li>If every member of the recorded cluster has been replaced by an empty agent at its address, a new cluster is founded.
+ *   <li>If the members are only missing, a user must delete the record. One may still be alive, and a second cluster
  *       would put a VIP on two nodes.
  * </ul>
  *
  * @param foundersWanted the number of founders, if there are enough agents; odd
+ * @param namespace the namespace of the record, for advice
  */
-public record FormationPlanner(int foundersWanted) {
+public record FormationPlanner(int foundersWanted, String namespace) {
     /** How long the set of agents must be stable before fewer founders are accepted. */
     static final Duration SETTLE = Duration.ofSeconds(5);
 
@@ -60,7 +62,7 @@ public record FormationPlanner(int foundersWanted) {
         }
         remembered.ifPresent(clusters::add);
         if (clusters.size() > 1) {
-            return List.of(new FormationStep.Halt(twoClusters(agents, known)));
+            return List.of(new FormationStep.Halt("AnotherCluster", twoClusters(agents, known)));
         }
         List<AgentSight> unformed = agents.stream()
                 .filter(a -> !a.agent().staticPod())
@@ -70,10 +72,43 @@ public record FormationPlanner(int foundersWanted) {
         if (clusters.isEmpty()) {
             return found(agents, unformed, zones, known, unchanged);
         }
+        if (known.isPresent() && isErased(known.get(), agents, unformed)) {
+            return List.of(
+                    unchanged.compareTo(SETTLE) < 0
+                            ? new FormationStep.Wait("the recorded cluster is lost; waiting for further agents")
+                            : new FormationStep.Replace(known.get(), founding(unformed, zones)));
+        }
         return join(agents, unformed, known, clusters.iterator().next());
     }
 
-    private static List<FormationStep> join(
+    /** Whether no member of the recorded cluster can still run. Names prove nothing, because a new machine may reuse one. */
+    private static boolean isErased(Founding known, List<AgentSight> agents, List<AgentSight> unformed) {
+        Set<String> empty =
+                unformed.stream().flatMap(a -> a.clusterAddress().stream()).collect(Collectors.toSet());
+        return !known.members().isEmpty() && unformed.size() == agents.size() && empty.containsAll(known.members());
+    }
+
+    private String deleteRecord() {
+        return "kubectl -n " + namespace + " delete configmap " + FoundingRecordStore.NAME;
+    }
+
+    private FormationStep withoutMembers(List<AgentSight> agents, List<AgentSight> unformed, String cluster) {
+        if (agents.stream().anyMatch(a -> a.clusterId().isPresent() && !isRemoved(a))) {
+            return new FormationStep.Wait("the agents of cluster " + cluster + " are looking for each other");
+        }
+        if (unformed.isEmpty()) {
+            return new FormationStep.Wait("no agent of cluster " + cluster + " is reachable");
+        }
+        return new FormationStep.Halt(
+                "ClusterLost",
+                "the ConfigMap " + FoundingRecordStore.NAME + " records cluster " + cluster
+                        + ", but none of its members "
+                        + "is reachable, as after a restore to new machines. If its machines still run, a second cluster "
+                        + "would serve the same addresses. If they are permanently off or erased, run: "
+                        + deleteRecord());
+    }
+
+    private List<FormationStep> join(
             List<AgentSight> agents, List<AgentSight> unformed, Optional<Founding> known, String cluster) {
         List<FormationStep> steps = agents.stream()
                 .filter(a -> a.isAstray(cluster))
@@ -91,14 +126,7 @@ public record FormationPlanner(int foundersWanted) {
                     known.orElse(new Founding(contacts, Optional.empty())).as(cluster)));
         }
         if (contacts.isEmpty()) {
-            boolean forming = agents.stream().anyMatch(a -> a.clusterId().isPresent() && !isRemoved(a));
-            steps.add(
-                    forming
-                            ? new FormationStep.Wait("cluster " + cluster + " is being formed")
-                            : new FormationStep.Halt("no agent of cluster " + cluster
-                                    + " is reachable. If all agents and their disks are permanently lost,"
-                                    + " delete the ConfigMap " + FoundingRecordStore.NAME
-                                    + " to create a new cluster"));
+            steps.add(withoutMembers(agents, unformed, cluster));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));
@@ -127,13 +155,22 @@ public record FormationPlanner(int foundersWanted) {
                             each.clusterAddress().filter(founders::contains).isPresent())
                     .<FormationStep>map(each -> new FormationStep.Found(each.agent(), founders))
                     .toList();
+            boolean present = agents.stream()
+                    .anyMatch(a -> a.clusterAddress().filter(founders::contains).isPresent());
+            if (!present && !unformed.isEmpty()) {
+                return List.of(new FormationStep.Halt(
+                        "ClusterLost",
+                        "none of the founders " + String.join(", ", founders) + " is reachable. If they are "
+                                + "permanently off or erased, run: " + deleteRecord()));
+            }
             return steps.isEmpty()
-                    ? List.of(new FormationStep.Wait("the founders " + String.join(", ", founders)
-                            + " are unreachable, or have already been told to create the cluster"))
+                    ? List.of(new FormationStep.Wait("waiting for the founders " + String.join(", ", founders)
+                            + ". Start the missing ones. If they are permanently lost, erase the others' data "
+                            + "directories, restart their agents, and run: " + deleteRecord()))
                     : steps;
         }
         if (agents.isEmpty()) {
-            return List.of(new FormationStep.Wait("there are no agents"));
+            return List.of();
         }
         boolean others = agents.stream()
                 .anyMatch(a -> a.agent().staticPod() || (a.state().isPresent() && !unformed.contains(a)));
@@ -147,7 +184,11 @@ public record FormationPlanner(int foundersWanted) {
         if (unseen.isPresent()) {
             return List.of(new FormationStep.Wait("the agent on node "
                     + unseen.get().agent().node() + " may already belong to a cluster, but cannot be reached: "
-                    + unseen.get().trouble().orElse("the agent has not been queried yet")));
+                    + unseen.get().trouble().orElse("the agent has not been queried yet")
+                    + ". Check that no firewall blocks port "
+                    + unseen.get().agent().restPort()
+                    + ". If the machine is permanently off, run: kubectl delete node "
+                    + unseen.get().agent().node()));
         }
         boolean enough = unformed.size() >= foundersWanted;
         Duration wait = unformed.size() == agents.size() ? SETTLE : NOT_STARTING;
@@ -155,11 +196,15 @@ public record FormationPlanner(int foundersWanted) {
             return List.of(new FormationStep.Wait(unformed.size() + " of " + agents.size()
                     + " agents are ready to found a cluster; waiting for " + foundersWanted + " founders"));
         }
+        return List.of(new FormationStep.Decide(founding(unformed, zones)));
+    }
+
+    private Founding founding(List<AgentSight> unformed, Map<String, String> zones) {
         List<String> founders = chosen(unformed, zones).stream()
                 .flatMap(each -> each.clusterAddress().stream())
                 .sorted()
                 .toList();
-        return List.of(new FormationStep.Decide(new Founding(founders, Optional.empty())));
+        return new Founding(founders, Optional.empty());
     }
 
     /** Chooses an odd number of founders, spread evenly over the zones, and by name within a zone. */
@@ -184,11 +229,17 @@ public record FormationPlanner(int foundersWanted) {
         return zones.getOrDefault(each.agent().node(), "");
     }
 
-    private static String twoClusters(List<AgentSight> agents, Optional<Founding> known) {
+    private String twoClusters(List<AgentSight> agents, Optional<Founding> known) {
         String seen = agents.stream()
                 .filter(a -> a.clusterId().isPresent())
                 .map(a -> "node " + a.agent().node() + " in " + a.clusterId().get())
                 .collect(Collectors.joining(", "));
+        if (agents.stream().flatMap(a -> a.clusterId().stream()).distinct().count() == 1) {
+            return "the ConfigMap " + FoundingRecordStore.NAME + " records cluster "
+                    + known.flatMap(Founding::clusterId).orElseThrow()
+                    + ", to which no reachable agent belongs. If that "
+                    + "cluster is permanently lost, use the agents' cluster instead: " + deleteRecord();
+        }
         return "the agents belong to different clusters (" + seen
                 + known.flatMap(Founding::clusterId)
                         .map(id -> "; " + id + " is the original cluster")

@@ -3,34 +3,41 @@ package dev.quorumvip.operator.formation;
 import dev.quorumvip.operator.agents.AgentPod;
 import java.util.List;
 
-/** What is to be done next so that the agents are one cluster. */
+/** The next step towards one cluster of all agents. */
 public sealed interface FormationStep {
-    /** To write down who founds the cluster, before anybody is told. */
+    /** Record the founders, before any of them is instructed. */
     record Decide(Founding founding) implements FormationStep {}
 
-    /** To write down which cluster there is. */
+    /** Replace the record of a cluster that no longer exists with new founders. */
+    record Replace(Founding lost, Founding founding) implements FormationStep {}
+
+    /** Record the cluster that exists. */
     record Remember(Founding founding) implements FormationStep {}
 
-    /** To tell an agent that it founds a cluster together with others. */
+    /** Instruct an agent to found a cluster with the other founders. */
     record Found(AgentPod agent, List<String> founders) implements FormationStep {
         public Found {
             founders = List.copyOf(founders);
         }
     }
 
-    /** To tell an agent whom to ask to be let in. */
+    /** Instruct an agent to join through these members. */
     record Join(AgentPod agent, List<String> contacts) implements FormationStep {
         public Join {
             contacts = List.copyOf(contacts);
         }
     }
 
-    /** To tell people of an agent that they have to look after. */
+    /** Report an agent that needs a user's attention. */
     record Report(AgentPod agent, String why) implements FormationStep {}
 
-    /** Nothing can be done, and a person probably has to act. */
-    record Halt(String why) implements FormationStep {}
+    /**
+     * Nothing can be done, and a user probably has to act.
+     *
+     * @param reason one word in CamelCase, for the Event
+     */
+    record Halt(String reason, String why) implements FormationStep {}
 
-    /** Nothing is to be done yet. */
+    /** Nothing can be done yet. */
     record Wait(String why) implements FormationStep {}
 }

@@ -2,21 +2,20 @@ package dev.quorumvip.operator.formation;
 
 import java.util.Optional;
 
-/** Where the founding is written down, so that no other operator, and no later one, decides it anew. */
+/** Stores the founding, so that no other operator, and no later one, decides it again. */
 public interface FoundingRecordStore {
     /** The ConfigMap's name. */
     String NAME = "quorum-vip-cluster";
 
-    /** What is written down; empty before anything is. */
+    /** Empty if nothing is recorded. */
     Optional<Founding> read();
 
-    /**
-     * Writes down who founds the cluster, unless that has been written down already.
-     *
-     * @return false if it has
-     */
+    /** Records the founders. Returns false, and changes nothing, if there is a record already. */
     boolean decide(Founding founding);
 
-    /** Writes down which cluster there is. */
+    /** Records new founders. Returns false, and changes nothing, if the record is no longer {@code lost}. */
+    boolean replace(Founding lost, Founding founding);
+
+    /** Records the cluster's id. */
     void remember(Founding founding);
 }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Recovery {
     /** The annotation that requests a recovery. Its value is the id of the lost cluster. */
-    static final String REQUEST = "quorumvip.io/recover";
+    public static final String REQUEST = "quorumvip.io/recover";
 
     /** The annotation that names the node on which the cluster is recovered. */
     static final String SURVIVOR = "quorumvip.io/recover-on";
@@ -130,7 +130,8 @@ public final class Recovery {
     private List<Answer> askMembers(String cluster, QuorumView view) {
         List<AgentPod> members = view.agents().stream()
                 .filter(sight -> sight.clusterId().equals(Optional.of(cluster)))
-                .filter(sight -> sight.state().equals(Optional.of(MembershipState.MEMBER)))
+                // A spare that has restarted without a quorum reports that it is joining.
+                .filter(sight -> !sight.state().equals(Optional.of(MembershipState.REMOVED)))
                 .map(AgentSight::agent)
                 .toList();
         List<AgentSight> asked = view.agents().stream()

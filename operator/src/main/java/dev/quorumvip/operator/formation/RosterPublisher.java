@@ -1,11 +1,13 @@
 package dev.quorumvip.operator.formation;
 
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Roster;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -13,7 +15,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the list of voters in the cluster's ConfigMap current. The chart reads it to refuse an unsafe upgrade. */
+/** Keeps the voters and members in the cluster's ConfigMap current. The chart reads the voters to refuse an unsafe upgrade. */
 public final class RosterPublisher extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(RosterPublisher.class);
 
@@ -26,6 +28,7 @@ public final class RosterPublisher extends Loop {
     private final Supplier<QuorumView> views;
     private final BooleanSupplier mandate;
     private Optional<Roster> published = Optional.empty();
+    private List<String> publishedMembers = List.of();
     private long refreshAt;
 
     /** @param mandate whether no other replica can be leading */
@@ -42,10 +45,13 @@ public final class RosterPublisher extends Loop {
     protected void turn() throws InterruptedException {
         QuorumView view = views.get();
         long now = nanos.getAsLong();
-        boolean due = !view.roster().equals(published) || now - refreshAt >= 0;
+        List<String> members =
+                view.members().values().stream().map(MemberStatus::address).toList();
+        boolean due = !view.roster().equals(published) || !members.equals(publishedMembers) || now - refreshAt >= 0;
         if (due && !view.equals(QuorumView.NOTHING) && mandate.getAsBoolean()) {
             try {
-                store.publish(view.roster());
+                store.publish(view.roster(), members);
+                publishedMembers = members;
                 published = view.roster();
                 refreshAt = now + REFRESH.toNanos();
             } catch (KubernetesClientException e) {

@@ -6,12 +6,14 @@ import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
+import dev.quorumvip.operator.failures.Cause;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What is known of the agents' cluster at one moment.
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  * @param featureLevel what the cluster's agents can read of each other
  * @param agents what each agent said
  * @param findings the agents' findings, worst first; empty without a quorum, and from agents before 0.3.0
+ * @param causes what keeps agents from serving; the most important first
  */
 public record QuorumView(
         Reach reach,
@@ -37,7 +40,8 @@ public record QuorumView(
         List<TimingStatus> timings,
         int featureLevel,
         List<AgentSight> agents,
-        Optional<List<Finding>> findings) {
+        Optional<List<Finding>> findings,
+        List<Cause> causes) {
     /** Before the agents had time to answer. Nothing follows from it, not even that they cannot be reached. */
     public static final QuorumView NOTHING = new QuorumView(
             Reach.UNREACHABLE,
@@ -56,6 +60,27 @@ public record QuorumView(
         members = Collections.unmodifiableMap(new TreeMap<>(members));
         timings = List.copyOf(timings);
         agents = List.copyOf(agents);
+        causes = List.copyOf(causes);
+    }
+
+    /** A view without causes. */
+    public QuorumView(
+            Reach reach,
+            String detail,
+            Optional<Instant> confirmedAt,
+            Map<String, VipStatus> vips,
+            Map<String, MemberStatus> members,
+            Optional<Roster> roster,
+            List<TimingStatus> timings,
+            int featureLevel,
+            List<AgentSight> agents,
+            Optional<List<Finding>> findings) {
+        this(reach, detail, confirmedAt, vips, members, roster, timings, featureLevel, agents, findings, List.of());
+    }
+
+    /** The text, followed by a line for each cause. */
+    public String withCauses(String text) {
+        return causes.stream().map(cause -> "\n" + cause.message()).collect(Collectors.joining("", text, ""));
     }
 
     /**
@@ -92,6 +117,7 @@ public record QuorumView(
     public boolean saysTheSameOfAll(QuorumView other) {
         return reach == other.reach
                 && detail.equals(other.detail)
+                && causes.equals(other.causes)
                 && members.equals(other.members)
                 && roster.equals(other.roster)
                 && findings.isPresent() == other.findings.isPresent()

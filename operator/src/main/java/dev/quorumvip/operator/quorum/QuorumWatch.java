@@ -11,6 +11,7 @@ import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
+import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.loops.Loop;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,7 @@ public final class QuorumWatch extends Loop {
     private final InstantSource wall;
     private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
     private final Sightings sightings = new Sightings();
+    private volatile Supplier<List<Cause>> causes = List::of;
     private volatile QuorumView view = QuorumView.NOTHING;
     private volatile @Nullable AgentPod sourceAgent;
 
@@ -93,6 +95,11 @@ public final class QuorumWatch extends Loop {
         this.listener = listener;
         this.remembered = remembered;
         this.wall = wall;
+    }
+
+    /** Adds these causes to each view. Their suppliers depend on this watch, so they cannot be given to its constructor. */
+    public void explainWith(Supplier<List<Cause>> known) {
+        causes = known;
     }
 
     /** Starts polling the agents. */
@@ -318,7 +325,8 @@ public final class QuorumWatch extends Loop {
                 sightings.timings(),
                 sightings.featureLevel(),
                 sightings.all(),
-                confirmed ? findings : Optional.empty());
+                confirmed ? findings : Optional.empty(),
+                Explanation.causes(causes.get(), sightings.all()));
         view = after;
         if (!after.sameAs(before)) {
             if (before.reach() != after.reach()) {

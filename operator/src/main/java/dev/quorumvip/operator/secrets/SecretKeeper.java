@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.secrets;
 
 import dev.quorumvip.files.WholeFile;
+import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.secrets.Authority.Issued;
@@ -64,7 +65,7 @@ public final class SecretKeeper extends Loop {
     private final InstantSource wall;
     private final Map<String, Map<String, String>> known = new HashMap<>();
     private @Nullable Path directory;
-    private String trouble = "";
+    private volatile String trouble = "";
 
     /**
      * Creates a keeper without starting it.
@@ -106,6 +107,14 @@ public final class SecretKeeper extends Loop {
             }
         }
         Thread.sleep(PAUSE);
+    }
+
+    /** Why the Secrets cannot be read or created; empty if they can. */
+    public List<Cause> causes() {
+        String why = trouble;
+        return why.isEmpty()
+                ? List.of()
+                : List.of(Cause.note("the operator cannot provide the agents' Secrets: " + why));
     }
 
     /** Creates the missing Secrets. */

@@ -4,7 +4,9 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.events.Notice;
+import dev.quorumvip.operator.failures.Cause;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,9 @@ final class ConditionNotices {
     private static final Map<String, String> REPORTED_BY =
             Map.of("QuorumLost", ConditionType.QUORUM_AVAILABLE, "AddressConflict", "");
 
+    /** Kubernetes forgets Events after an hour. */
+    private static final Duration REPEAT = Duration.ofMinutes(30);
+
     private ConditionNotices() {}
 
     /** The Events for a new status, compared with the VirtualIP's current one. */
@@ -38,6 +43,16 @@ final class ConditionNotices {
                         .filter(condition -> isNews(vip, type, condition) && isWorthAnEvent(type, condition))
                         .map(condition -> notice(vip, type, condition, at))
                         .stream())
+                .toList();
+    }
+
+    /** The Events for the causes that keep a VirtualIP from being served. Within half an hour, each reason gets one. */
+    static List<Notice> ofCauses(VirtualIP vip, List<Cause> causes, Instant at) {
+        String key = "cause/" + at.getEpochSecond() / REPEAT.toSeconds();
+        return causes.stream()
+                .filter(Cause::warning)
+                .map(cause -> new Notice(
+                        vip.getMetadata().getName(), key, true, cause.reason(), "Reconcile", cause.message(), at))
                 .toList();
     }
 

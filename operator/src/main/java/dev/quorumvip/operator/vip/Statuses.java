@@ -155,16 +155,41 @@ final class Statuses {
         words.put(ConditionType.ACCEPTED, accepted(acceptance));
         words.put(ConditionType.QUORUM_AVAILABLE, quorum(view));
         if (!view.confirmed()) {
-            Word unknown = Word.unknown(unreachable(view.reach()), view.detail());
+            Word unknown = Word.unknown(unreachable(view.reach()), view.withCauses(view.detail()));
             Conditions.TYPES.forEach(type -> words.putIfAbsent(type, unknown));
             return words;
         }
         words.put(ConditionType.PROGRAMMED, programmed(programmed, told, acceptance));
-        words.put(ConditionType.READY, ready(spec, told, acceptance, view.members()));
+        Word ready = ready(spec, told, acceptance, view.members());
+        words.put(
+                ConditionType.READY,
+                lacksAgents(view, told, acceptance)
+                        ? new Word(ready.status(), ready.reason(), view.withCauses(ready.message()))
+                        : ready);
         words.put(ConditionType.HOLDER_HEALTHY, healthy(told));
         words.put(ConditionType.ADDRESS_CONFLICT, conflict(told));
         view.roster().ifPresent(roster -> words.put(ConditionType.FAULT_TOLERANT, faultTolerant(roster.tolerance())));
         return words;
+    }
+
+    /** Whether the view's causes may be why the VIP is not served. */
+    static boolean lacksAgents(VirtualIP vip, QuorumView view, Acceptance acceptance) {
+        return lacksAgents(
+                view, view.vip(vip.getMetadata().getName()).filter(status -> belongs(status, vip)), acceptance);
+    }
+
+    private static boolean lacksAgents(QuorumView view, Optional<VipStatus> told, Acceptance acceptance) {
+        return !view.confirmed()
+                || told.map(status -> status.state() == VipState.UNASSIGNED
+                                && status.addressConflict() == null
+                                && !Boolean.TRUE.equals(status.spec().paused())
+                                && !isAssignable(
+                                        obstacles(status, view.members().values())))
+                        .orElse(acceptance instanceof Acceptance.Open);
+    }
+
+    private static boolean isAssignable(Map<String, List<Obstacle>> obstacles) {
+        return obstacles.values().stream().anyMatch(Set.of(List.of(), List.of(Obstacle.UNREPORTED))::contains);
     }
 
     private static Word accepted(Acceptance acceptance) {
@@ -180,8 +205,9 @@ final class Statuses {
     private static Word quorum(QuorumView view) {
         return switch (view.reach()) {
             case CONFIRMED -> Word.yes("MajorityAnswers", "");
-            case NO_QUORUM -> Word.no("QuorumLost", view.detail());
-            case NO_AGENTS, UNFORMED, UNREACHABLE, SPLIT -> Word.unknown(unreachable(view.reach()), view.detail());
+            case NO_QUORUM -> Word.no("QuorumLost", view.withCauses(view.detail()));
+            case NO_AGENTS, UNFORMED, UNREACHABLE, SPLIT ->
+                Word.unknown(unreachable(view.reach()), view.withCauses(view.detail()));
         };
     }
 
@@ -233,7 +259,7 @@ final class Statuses {
             return Word.no("Paused", "the VIP is paused, so it is not assigned to any node");
         }
         Map<String, List<Obstacle>> obstacles = obstacles(status, members.values());
-        if (obstacles.values().stream().anyMatch(Set.of(List.of(), List.of(Obstacle.UNREPORTED))::contains)) {
+        if (isAssignable(obstacles)) {
             return Word.no("Unassigned", "no node holds the VIP yet");
         }
         String why = obstacles.entrySet().stream()

@@ -11,6 +11,7 @@ import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
 import dev.quorumvip.operator.events.EventPoster;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.members.NodeConditions;
 import dev.quorumvip.operator.members.NodeMembershipPlanner;
 import dev.quorumvip.operator.quorum.QuorumView;
@@ -19,6 +20,7 @@ import dev.quorumvip.operator.quorum.Reach;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
@@ -261,6 +263,9 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         VirtualIP latest = virtualIp(vip.getMetadata().getName()).orElse(vip);
         if (!status.equals(latest.getStatus())) {
             ConditionNotices.of(vip, status, wall.instant()).forEach(poster::tell);
+            if (Statuses.lacksAgents(vip, view, acceptance)) {
+                ConditionNotices.ofCauses(vip, view.causes(), wall.instant()).forEach(poster::tell);
+            }
             written.increment();
             control = UpdateControl.patchStatus(statusOnly(vip, status));
         }
@@ -443,6 +448,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         }
         Optional<AgentApi> agent = watch.source().map(agents::to);
         if (!view.confirmed() || agent.isEmpty()) {
+            showWhileDeleting(vip, view, context.getClient());
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL);
         }
         if (ControlPlaneVips.outlivesResource(name, view)) {
@@ -471,6 +477,27 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                     .log("the VIP could not be deleted yet");
         }
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL.toMillis() / 10);
+    }
+
+    /** The deletion waits for the agents, so the status must say why, and must not stay Ready. */
+    private void showWhileDeleting(VirtualIP vip, QuorumView view, KubernetesClient client) {
+        if (view.confirmed() || view.equals(QuorumView.NOTHING)) {
+            return;
+        }
+        Acceptance waiting =
+                new Acceptance.Open("the deletion waits until the agents confirm that the addresses are removed");
+        VirtualIPStatus status = Statuses.of(vip, view, waiting, false, wall.instant());
+        if (status.equals(vip.getStatus())) {
+            return;
+        }
+        try {
+            applyStatus(client, vip, status);
+        } catch (KubernetesClientException e) {
+            LOG.atDebug()
+                    .addKeyValue("vip", vip.getMetadata().getName())
+                    .addKeyValue("reason", Reason.of(e))
+                    .log("the status could not be written yet");
+        }
     }
 
     /** While the view has a VIP, no Service gets its addresses. They must be free when the resource is gone. */

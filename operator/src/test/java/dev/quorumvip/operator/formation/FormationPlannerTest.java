@@ -22,7 +22,7 @@ class FormationPlannerTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final List<String> THREE = List.of("10.0.0.1:8800", "10.0.0.2:8800", "10.0.0.3:8800");
 
-    private final FormationPlanner planner = new FormationPlanner(3);
+    private final FormationPlanner planner = new FormationPlanner(3, "vip");
 
     private List<FormationStep> next(List<AgentSight> agents, Optional<Founding> known, Duration unchanged) {
         return planner.next(agents, Map.of(), known, unchanged);
@@ -100,7 +100,7 @@ class FormationPlannerTest {
         Founding known = new Founding(THREE, Optional.empty());
         assertThat(next(List.of(unformed(4), unformed(5), unformed(6)), Optional.of(known), LONG))
                 .singleElement()
-                .isInstanceOf(FormationStep.Wait.class);
+                .isInstanceOf(FormationStep.Halt.class);
     }
 
     @Test
@@ -174,14 +174,17 @@ class FormationPlannerTest {
                         Optional.of(new Founding(THREE, Optional.of(CLUSTER))),
                         LONG))
                 .singleElement()
-                .isInstanceOf(FormationStep.Halt.class);
+                .isInstanceOfSatisfying(
+                        FormationStep.Halt.class,
+                        halt -> assertThat(halt.why()).endsWith("delete configmap quorum-vip-cluster"));
     }
 
     @Test
     void givesNoAdviceWhileTheClusterIsForming() {
         AgentSight forming = AgentSight.of(agent(1), standing(1, CLUSTER, MembershipState.FORMING, 0));
         assertThat(next(List.of(forming, unformed(2)), Optional.of(new Founding(THREE, Optional.of(CLUSTER))), LONG))
-                .containsExactly(new FormationStep.Wait("cluster " + CLUSTER + " is being formed"));
+                .containsExactly(
+                        new FormationStep.Wait("the agents of cluster " + CLUSTER + " are looking for each other"));
     }
 
     @Test
@@ -192,6 +195,38 @@ class FormationPlannerTest {
                         LONG))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FormationStep.Halt.class, halt -> assertThat(halt.why()).contains("delete the ConfigMap"));
+                        FormationStep.Halt.class,
+                        halt -> assertThat(halt.why()).endsWith("kubectl -n vip delete configmap quorum-vip-cluster"));
+    }
+
+    @Test
+    void foundsAgainOnceEveryRecordedMemberAnswersWithoutData() {
+        Founding lost = new Founding(THREE, Optional.of(CLUSTER), THREE);
+        List<AgentSight> empty = List.of(unformed(1), unformed(2), unformed(3), unformed(4));
+
+        assertThat(next(empty, Optional.of(lost), Duration.ZERO))
+                .singleElement()
+                .isInstanceOf(FormationStep.Wait.class);
+        assertThat(next(empty, Optional.of(lost), LONG))
+                .containsExactly(new FormationStep.Replace(lost, new Founding(THREE, Optional.empty())));
+    }
+
+    @Test
+    void foundsNothingWhileARecordedMemberOrAnyOtherAgentMayHaveData() {
+        Founding lost = new Founding(THREE, Optional.of(CLUSTER), THREE);
+
+        assertThat(List.of(
+                        List.of(unformed(1), unformed(2), unformed(4)),
+                        List.of(unformed(1), unformed(2), unformed(3), silent(4)),
+                        List.of(unformed(1), unformed(2), unformed(3), down(4))))
+                .allSatisfy(agents -> assertThat(next(agents, Optional.of(lost), LONG))
+                        .singleElement()
+                        .isInstanceOf(FormationStep.Halt.class));
+    }
+
+    @Test
+    void doesNotAdviseANewClusterWhileNoAgentAnswers() {
+        assertThat(next(List.of(silent(1), down(2)), Optional.of(new Founding(THREE, Optional.of(CLUSTER))), LONG))
+                .containsExactly(new FormationStep.Wait("no agent of cluster " + CLUSTER + " is reachable"));
     }
 }

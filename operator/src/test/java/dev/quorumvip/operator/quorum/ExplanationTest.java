@@ -13,7 +13,8 @@ class ExplanationTest {
     void givesEachCauseOnce() {
         assertThat(Explanation.of(Reach.UNREACHABLE, List.of(Samples.silent(1), Samples.silent(2), UNASKED)))
                 .isEqualTo("no agent is reachable. The operator has no status from nodes n1, n2 (connection refused). "
-                        + "The operator has no status from node n3 (the agent has not been queried yet)");
+                        + "The operator has no status from node n3 (the agent has not been queried yet). "
+                        + "Check that no firewall or NetworkPolicy blocks port 9900");
     }
 
     @Test

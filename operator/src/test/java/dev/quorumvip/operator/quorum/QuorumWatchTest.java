@@ -220,7 +220,7 @@ class QuorumWatchTest {
         QuorumWatch watch = watch();
         QuorumView view = awaitView(
                 watch,
-                seen -> seen.detail().contains("n1 is waiting for the operator")
+                seen -> seen.detail().contains("n1 is in no cluster")
                         && seen.detail().contains("n3 (cannot reach"));
         assertThat(view.reach()).isEqualTo(Reach.UNFORMED);
     }

@@ -25,6 +25,7 @@ import dev.quorumvip.crd.NodeStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
+import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -227,6 +228,36 @@ class StatusesTest {
                 .isEqualTo("CRITICAL [web] web stays on n1. Next step: repair it\nWARNING [n2] eth0 is down");
         assertThat(said(found(List.of(ofAnother, note)), ConditionType.HEALTHY)).isEqualTo("True NoFindings");
         assertThat(said(of(confirmed(TWO), ACCEPTED), ConditionType.HEALTHY)).isEqualTo("Unknown OlderAgents");
+    }
+
+    @Test
+    void namesTheCausesOnlyWhereMissingAgentsMayBeToBlame() {
+        List<MemberStatus> dead = List.of(member(1, Map.of(), false, false));
+
+        assertThat(readyDespiteACause(unconfirmed(Reach.NO_AGENTS))).isEqualTo("because\nthe cause");
+        assertThat(readyDespiteACause(confirmed(dead, told("web", VipState.UNASSIGNED, null))))
+                .startsWith("no node is eligible")
+                .endsWith("\nthe cause");
+        assertThat(readyDespiteACause(confirmed(TWO, told("web", VipState.HELD, "n1"))))
+                .isEmpty();
+    }
+
+    private static String readyDespiteACause(QuorumView v) {
+        QuorumView view = new QuorumView(
+                v.reach(),
+                v.detail(),
+                v.confirmedAt(),
+                v.vips(),
+                v.members(),
+                v.roster(),
+                v.timings(),
+                v.featureLevel(),
+                v.agents(),
+                v.findings(),
+                List.of(Cause.note("the cause")));
+        return Conditions.find(of(view, ACCEPTED).conditions(), ConditionType.READY)
+                .orElseThrow()
+                .getMessage();
     }
 
     private static VirtualIPStatus found(List<Finding> findings) {
