@@ -2250,14 +2250,14 @@ rules:
     resources: [configmaps]
     resourceNames: [quorum-vip-cluster]
     verbs: [get, patch]
-  # The agents' secret and the certificates, made once.
+  # The agents' secret and the certificates. Only copies of a control plane's credentials are updated.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: ["quorum-vip-cluster","quorum-vip-agent-tls","quorum-vip-operator-tls"]
-    verbs: [get]
+    verbs: [get, update]
   # Leader election.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -2385,7 +2385,7 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       serviceAccountName: quorum-vip-agent
-      # Only the init container gets a token. The agent never uses the API server.
+      # The init container reads two objects. The agent's token is for health checks of the API server.
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: system-node-critical
@@ -2549,6 +2549,9 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/quorumvip
+            - name: health-check
+              mountPath: /var/run/secrets/quorumvip.io/api-server
+              readOnly: true
             - name: cluster-secret
               mountPath: /etc/quorumvip/cluster
               readOnly: true
@@ -2571,6 +2574,13 @@ spec:
                   expirationSeconds: 3600
               - configMap:
                   name: kube-root-ca.crt
+        - name: health-check
+          projected:
+            sources:
+              # Valid for a year, because a kubelet may need the virtual IP to renew it. It ends with the Pod.
+              - serviceAccountToken:
+                  path: token
+                  expirationSeconds: 31536000
         - name: cluster-secret
           secret:
             secretName: quorum-vip-cluster

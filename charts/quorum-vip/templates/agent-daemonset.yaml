@@ -34,7 +34,7 @@ spec:
       {{- end }}
       dnsPolicy: ClusterFirstWithHostNet
       serviceAccountName: {{ include "quorum-vip.fullname" . }}-agent
-      # Only the init container gets a token. The agent never uses the API server.
+      # The init container reads two objects. The agent's token is for health checks of the API server.
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: {{ .Values.agent.priorityClassName }}
@@ -220,6 +220,9 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/quorumvip
+            - name: health-check
+              mountPath: /var/run/secrets/quorumvip.io/api-server
+              readOnly: true
             - name: cluster-secret
               mountPath: /etc/quorumvip/cluster
               readOnly: true
@@ -242,6 +245,13 @@ spec:
                   expirationSeconds: 3600
               - configMap:
                   name: kube-root-ca.crt
+        - name: health-check
+          projected:
+            sources:
+              # Valid for a year, because a kubelet may need the virtual IP to renew it. It ends with the Pod.
+              - serviceAccountToken:
+                  path: token
+                  expirationSeconds: 31536000
         - name: cluster-secret
           secret:
             secretName: {{ include "quorum-vip.clusterSecret" . }}

@@ -141,14 +141,14 @@ rules:
   {{- $secrets = concat $secrets (list (include "quorum-vip.agentTls" .) (include "quorum-vip.operatorTls" .)) }}
   {{- end }}
   {{- if $secrets }}
-  # The agents' secret and the certificates, made once.
+  # The agents' secret and the certificates. Only copies of a control plane's credentials are updated.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: {{ toJson $secrets }}
-    verbs: [get]
+    verbs: [get, update]
   {{- if eq .Release.Namespace "kube-system" }}
   - apiGroups: [""]
     resources: [secrets]

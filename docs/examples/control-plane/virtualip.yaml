@@ -5,11 +5,12 @@ kind: VirtualIP
 metadata: {name: control-plane}
 spec:
   addresses: [192.0.2.5/24]
+  interfaceBySubnet: true              # remove this if no interface is in the subnet
   nodeSelector: {quorumvip.io/control-plane: "true"}
   healthChecks:
     - {name: listening, listening: {port: 6443}, interval: 100ms, failureThreshold: 1}
     - name: apiserver
-      http: {port: 6443, scheme: HTTPS, path: /readyz, statuses: ["200-299", "401"], tls: {skipVerify: true}}
+      http: {port: 6443, scheme: HTTPS, path: /readyz, tls: {skipVerify: true}}
       interval: 500ms
       timeout: 500ms
       failureThreshold: 2

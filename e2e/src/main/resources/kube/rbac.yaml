@@ -109,7 +109,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [quorum-vip-cluster, quorum-vip-agent-tls, quorum-vip-operator-tls]
-  verbs: [get]
+  verbs: [get, update]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]

@@ -259,11 +259,15 @@ class ChartTest {
                 assertThat(rule.getResources()).containsExactly("virtualips");
             }
             if (rule.getResources().contains("secrets") && !rule.getVerbs().equals(List.of("create"))) {
-                assertThat(rule.getVerbs()).containsExactly("get");
-                assertThat(rule.getResourceNames())
+                assertThat(List.of(rule.getVerbs(), rule.getResourceNames()))
                         .isIn(
-                                List.of("quorum-vip-cluster", "quorum-vip-agent-tls", "quorum-vip-operator-tls"),
-                                List.of("quorum-vip-control-plane"));
+                                List.of(
+                                        List.of("get", "update"),
+                                        List.of(
+                                                "quorum-vip-cluster",
+                                                "quorum-vip-agent-tls",
+                                                "quorum-vip-operator-tls")),
+                                List.of(List.of("get"), List.of("quorum-vip-control-plane")));
             }
             assertThat(rule.getApiGroups()).doesNotContain("*");
         });
