@@ -5,7 +5,7 @@
 CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
 
 # The steps, in order. Each is a function step_NAME, and keeps no state outside the cluster.
-CONTROL_PLANE_STEPS=(form restarts data-loss install power-cut shutdown slips replace recover reset)
+CONTROL_PLANE_STEPS=(form doctor subnet keepalived upgrade anonymous restarts data-loss install rotate power-cut shutdown slips replace recover reset)
 
 WORKERS=(n1 n2 n3)
 
@@ -49,6 +49,7 @@ step_form() {
     load_image "$image"
     start_observer
     start_node cp1 cp2 cp3
+    as_printed cp1 'images label'
     init_by_the_guide cp1
     join_by_the_guide cp2
     join_by_the_guide cp3

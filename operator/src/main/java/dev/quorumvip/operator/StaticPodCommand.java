@@ -109,6 +109,7 @@ abstract class StaticPodCommand implements Callable<Integer> {
                             agents,
                             endpoint -> LocalApiServer.at(endpoint, kubeadm.kubeconfig()),
                             Duration.ofSeconds(stageSeconds),
+                            InstantSource.system(),
                             System::nanoTime)) {
                 while (true) {
                     Thread.sleep(container.step());

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +45,7 @@ public final class MembershipContainer implements AutoCloseable {
     private final AgentData data;
     private final AgentSwitchboard agents;
     private final Function<String, LocalApiServer> connect;
+    private final InstantSource wall;
     private final LongSupplier nanos;
     private final TokenKeeper token;
     private final CredentialKeeper credentials;
@@ -65,12 +66,14 @@ public final class MembershipContainer implements AutoCloseable {
             AgentSwitchboard agents,
             Function<String, LocalApiServer> connect,
             Duration rotationStage,
+            InstantSource wall,
             LongSupplier nanos) {
         this.kubeadm = kubeadm;
         this.run = run;
         this.data = data;
         this.agents = agents;
         this.connect = connect;
+        this.wall = wall;
         this.nanos = nanos;
         this.token = new TokenKeeper(data, nanos);
         this.credentials = new CredentialKeeper(run, data, rotationStage, nanos);
@@ -198,7 +201,7 @@ public final class MembershipContainer implements AutoCloseable {
         }
         Path file = new StaticPodState(data.path()).problem();
         if (Files.exists(file) && Files.readString(file).equals(problem)) {
-            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            Files.setLastModifiedTime(file, FileTime.from(wall.instant()));
         } else {
             data.giveToAgent();
             Files.createDirectories(file.getParent());
