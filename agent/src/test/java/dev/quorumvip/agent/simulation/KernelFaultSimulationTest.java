@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.api.InabilityStatus;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.protocol.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,6 +88,22 @@ class KernelFaultSimulationTest {
         cluster.world.time.pass(SHOWS_WITHIN);
         assertThat(cluster.statements()).hasSize(3).allMatch(said -> said.failures() == 1);
         assertThat(sinceRehearsal(cluster, 1)).isLessThan(SHOWS_WITHIN);
+    }
+
+    @Test
+    void olderVotersGetAReasonThatTheyKnow() {
+        CalmCluster cluster = new CalmCluster(3, FailoverProfile.BALANCED, message -> Optional.of(
+                message instanceof Message.LevelReply reply
+                        ? new Message.LevelReply(
+                                reply.clusterId(), reply.epoch(), reply.told(), FeatureLevel.FOURTH, reply.restarted())
+                        : message));
+        cluster.form(3);
+        cluster.machine(1).kernel.faults.cause(Adapter.GATES, Mode.FAILS, AddressFamily.IPV4);
+        cluster.world.time.pass(SHOWS_WITHIN);
+
+        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FOURTH);
+        assertThat(cluster.views()).hasSize(3).allSatisfy(view -> assertThat(view.vips().getFirst().unable())
+                .containsExactly(new InabilityStatus(cluster.name(1), "NO_INTERFACE")));
     }
 
     @Test

@@ -196,7 +196,11 @@ final class Rehearsal {
             List<String> names = List.copyOf(steps.getOrDefault(step, new TreeSet<>()));
             // The worst reason comes first in the enum.
             names.forEach(name -> unable.merge(name, step.inability(), (a, b) -> a.compareTo(b) < 0 ? a : b));
-            parts.findings().raise(FINDING + step, finding(step, miss, names));
+            if (step instanceof RehearsalStep.Address address && isDisabled(address.family())) {
+                parts.findings().clear(FINDING + step); // the gate's finding has the same cause
+            } else {
+                parts.findings().raise(FINDING + step, finding(step, miss, names));
+            }
             if (!failing.containsKey(step)) {
                 LOG.atWarn()
                         .addKeyValue("reason", step.inability())
@@ -210,6 +214,12 @@ final class Rehearsal {
                 && unable.size() == vips.size()
                 && !unable.containsValue(InabilityReason.CANNOT_ANNOUNCE);
         listener.accept(unable);
+    }
+
+    private boolean isDisabled(AddressFamily family) {
+        return gates().failure(family)
+                .filter(failure -> failure.cause() == FenceFault.IPV6_DISABLED)
+                .isPresent();
     }
 
     private MachineDiagnostic finding(RehearsalStep step, Miss miss, List<String> names) {

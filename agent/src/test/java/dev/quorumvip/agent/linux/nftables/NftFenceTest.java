@@ -1,5 +1,9 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
@@ -474,6 +478,60 @@ class NftFenceTest {
         assertThat(kernel.passes(WEB6)).isFalse();
         open(LEASE, other);
         assertThat(kernel.passes(WEB6)).isFalse();
+    }
+
+    /** Families fail and recover at any command, between rehearsals, while the caller takes and drops addresses. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void noFailureOrRehearsalOpensAGatePastItsDeadline(long seed) throws Exception {
+        Random random = new Random(seed);
+        List<InetAddress> all = List.of(WEB, DB, WEB6, ip("2001:db8::11"));
+        fence.guard(all);
+        pauseBefore = () -> {
+            clock.advance(pause(random));
+            switch (random.nextInt(60)) {
+                case 0 -> kernel.dropCommands(AddressFamily.IPV4, FenceFault.LOOPBACK_WITHOUT_ARP);
+                case 1 -> kernel.dropCommands(AddressFamily.IPV4, FenceFault.FILTERED);
+                case 2 -> kernel.dropCommands(AddressFamily.IPV6, FenceFault.IPV6_DISABLED);
+                case 3, 4, 5, 6, 7, 8 -> kernel.repair();
+                default -> {}
+            }
+        };
+        Set<InetAddress> held = new HashSet<>();
+        Map<InetAddress, Long> allowedUntil = new HashMap<>();
+        int open = 0;
+        for (int round = 0; round < 10_000; round++) {
+            long deadline = in(LEASE);
+            InetAddress ip = all.get(random.nextInt(all.size()));
+            held.forEach(each -> allowedUntil.put(each, deadline));
+            switch (random.nextInt(5)) {
+                case 0 -> {
+                    var unused = fence.rehearse(AddressFamily.of(ip), deadline);
+                }
+                case 1 -> {
+                    var unused = catchIOException(() -> fence.shut(List.of(ip)));
+                    held.remove(ip);
+                }
+                case 2 -> fence.recover();
+                default -> {
+                    if (!fence.extend(deadline)) {
+                        held.clear();
+                        var unused = fence.begin(deadline);
+                    }
+                    held.add(ip);
+                    allowedUntil.put(ip, deadline);
+                    var unused = fence.grant(List.of(ip));
+                }
+            }
+            clock.advance(Duration.ofMillis(random.nextInt(100)));
+            for (InetAddress each : all.stream().filter(kernel::passes).toList()) {
+                open++;
+                assertThat(allowedUntil.getOrDefault(each, clock.nanos()) - clock.nanos())
+                        .as("%s in round %d", each, round)
+                        .isPositive();
+            }
+        }
+        assertThat(open).as("else this proves nothing").isGreaterThan(1_000);
     }
 
     @Test
