@@ -99,8 +99,12 @@ class HalfWorkingKernelIT extends ClusterFixture {
 
         standbys.forEach(node -> node.namespace().ip("link", "set", "lo", "arp", "off"));
 
-        awaitTrue("neither is a standby", () -> unable("default")
-                .equals(standbys.stream().map(node -> node + " FENCE_FAILING").toList()));
+        awaitTrue(
+                "neither is a standby",
+                () -> unable("default")
+                        .equals(standbys.stream()
+                                .map(node -> node + " FENCE_FAILING")
+                                .toList()));
         assertThat(unable("six")).isEmpty();
         awaitAsserted(() -> assertThat(findings()).contains("NOARP", "ip link set lo arp on"));
         assertUninterrupted(holder, since);
@@ -119,7 +123,8 @@ class HalfWorkingKernelIT extends ClusterFixture {
     private List<String> unable(String vip) {
         JsonNode unable = rest(node(1)).get("/v1/vips/" + vip).json().path("unable");
         return unable.valueStream()
-                .map(each -> each.path("node").asText() + " " + each.path("reason").asText())
+                .map(each ->
+                        each.path("node").asText() + " " + each.path("reason").asText())
                 .sorted()
                 .toList();
     }

@@ -188,7 +188,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         renewals.renew();
         parts.loop().every(COUNT_LEVEL, () -> {
             countLevel();
-            proof.of(session.voters()).ifPresent(own -> {
+            proof.of(session.voters(), holder).ifPresent(own -> {
                 messenger.tellProof(own);
                 parts.metrics().proof(own);
             });

@@ -6,9 +6,11 @@ import dev.quorumvip.agent.model.protocol.Proof;
 import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.quorum.proof.RoundTrips;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Combines the results of this node's rehearsals. Use it on the loop. */
@@ -24,7 +26,7 @@ final class OwnProof {
     }
 
     /** Empty until each rehearsal has a result. */
-    Optional<Proof> of(VoterSet voters) {
+    Optional<Proof> of(VoterSet voters, LocalHolder holder) {
         Duration limit = parts.fence().plan().bindWindow();
         long now = parts.loop().now();
         // A witness binds no address, so its round trips do not matter. The other members measure theirs to it.
@@ -36,8 +38,8 @@ final class OwnProof {
                         .map(trips -> new Proof(
                                 state,
                                 disk.sync(),
-                                true,
-                                disk.provenAt().map(at -> Duration.ofNanos(now - at)),
+                                !holder.rehearsalFails(),
+                                age(holder, now),
                                 limit,
                                 trips.stream()
                                         .map(Proof.RoundTrip::duration)
@@ -47,5 +49,13 @@ final class OwnProof {
                                                 longest, parts.fence().gap().isEmpty()))
                                         .orElse(Duration.ZERO),
                                 trips)));
+    }
+
+    /** The age of the older proof; empty unless both have passed. A witness rehearses no takeover. */
+    private Optional<Duration> age(LocalHolder holder, long now) {
+        OptionalLong takeover = parts.nodeDefault().isNone() ? OptionalLong.of(now) : holder.lastRehearsal();
+        return disk.provenAt()
+                .filter(any -> takeover.isPresent())
+                .map(at -> Duration.ofNanos(Math.max(now - at, now - takeover.getAsLong())));
     }
 }

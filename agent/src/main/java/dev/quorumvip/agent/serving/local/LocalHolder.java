@@ -206,6 +206,11 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         return rehearsal.lastPassed();
     }
 
+    /** Whether the rehearsal shows that this node cannot fence or bind some VIP that it may hold. */
+    public boolean rehearsalFails() {
+        return rehearsal.fails();
+    }
+
     /** This node's state, for a renewal. */
     public SessionClient.NodeReport report(long round, FeatureLevel level) {
         if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {

@@ -102,6 +102,11 @@ final class Rehearsal {
         return lastPassed;
     }
 
+    /** Whether a step fails without which some VIP cannot be served at all. */
+    boolean fails() {
+        return failing.keySet().stream().anyMatch(step -> !(step instanceof RehearsalStep.Frame));
+    }
+
     /** Whether there are VIPs that this node may hold, and it can serve none of them. */
     boolean servesNone() {
         return servesNone;

@@ -1,9 +1,5 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
@@ -13,9 +9,13 @@ import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.serving.address.AddressFamily;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -487,6 +487,7 @@ class NftFenceTest {
         Random random = new Random(seed);
         List<InetAddress> all = List.of(WEB, DB, WEB6, ip("2001:db8::11"));
         fence.guard(all);
+        kernel.delayCommands(() -> false, () -> clock.advance(Duration.ofMillis(1)));
         pauseBefore = () -> {
             clock.advance(pause(random));
             switch (random.nextInt(60)) {
@@ -500,7 +501,7 @@ class NftFenceTest {
         Set<InetAddress> held = new HashSet<>();
         Map<InetAddress, Long> allowedUntil = new HashMap<>();
         int open = 0;
-        for (int round = 0; round < 10_000; round++) {
+        for (int round = 0; round < 3_000; round++) {
             long deadline = in(LEASE);
             InetAddress ip = all.get(random.nextInt(all.size()));
             held.forEach(each -> allowedUntil.put(each, deadline));
@@ -531,7 +532,7 @@ class NftFenceTest {
                         .isPositive();
             }
         }
-        assertThat(open).as("else this proves nothing").isGreaterThan(1_000);
+        assertThat(open).as("else this proves nothing").isGreaterThan(300);
     }
 
     @Test

@@ -112,6 +112,12 @@ public final class SimulatedAddressTable implements AddressTable {
         return present.remove(key) != null;
     }
 
+    /** Changes nothing, so it is not among the {@linkplain #takeDone changes}. */
+    @Override
+    public void rehearse(Link link, AddressFamily family) throws IOException {
+        failIfAsked(Call.BIND);
+    }
+
     @Override
     public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
         List<AddressOnLink> misplaced = beforeOwn(all);
