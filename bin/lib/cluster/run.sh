@@ -2,10 +2,13 @@
 # Implements 'bin/test-cluster run', and compares its measurements with their targets. Sourced by bin/test-cluster.
 # shellcheck disable=SC2034
 
+# shellcheck source=bin/lib/cluster/rollout.sh
+source "$ROOT/bin/lib/cluster/rollout.sh"
+
 VIP=$SUBNET.5
 
 # The parts, in order.
-PARTS=(migration faults upgrades traffic routed drain manifest release control-plane)
+PARTS=(migration faults upgrades rollout traffic routed drain manifest release control-plane)
 
 # The targets, in milliseconds. A run fails only above LONGEST_OUTAGE, because the nodes, the client and the control plane share one
 # host, which may pause. The summary shows which targets were met.
@@ -64,7 +67,7 @@ run_parts() {
         need_probe
     fi
     trap cluster_down_at_exit EXIT
-    if is_wanted migration faults upgrades traffic routed; then
+    if is_wanted migration faults upgrades rollout traffic routed; then
         cluster_up
         if is_wanted migration; then
             serve_elsewhere
@@ -82,6 +85,9 @@ run_parts() {
         fi
         if is_wanted upgrades; then
             upgrade_everything
+        fi
+        if is_wanted rollout; then
+            compare_rollouts
         fi
         if is_wanted traffic; then
             show_traffic

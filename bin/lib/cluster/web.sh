@@ -80,19 +80,21 @@ hears_nothing_from() {
     ((status == 28))
 }
 
-# watch_web IP: starts recording the time of each response, in microseconds. A lost connection attempt costs 50 ms, and a request to
+# watch_web IP [NAME]: starts recording the time of each response, in microseconds. A lost connection attempt costs 50 ms, and a request to
 # a node that then dies costs 150 ms. Shorter timeouts would count a busy machine's responses as lost.
 watch_web() {
+    local name=${2:-customer}
     # shellcheck disable=SC2016
-    start customer ip netns exec "$CLIENT" bash -c 'while true; do
+    start "$name" ip netns exec "$CLIENT" bash -c 'while true; do
         if curl --silent --fail --output /dev/null --connect-timeout 0.05 --max-time 0.15 "$0"; then echo "${EPOCHREALTIME//[.,]/}"; fi
         sleep 0.01
     done' "http://$1/"
-    wait_until 10 "$1 answers the client" test -s "$RUN/log/customer.log"
+    wait_until 10 "$1 answers the client" test -s "$RUN/log/$name.log"
 }
 
-# Stops the recording, and prints the longest gap between two responses, in milliseconds.
+# watched_web [NAME]: stops the recording, and prints the longest gap between two responses, in milliseconds.
 watched_web() {
-    stop customer
-    awk 'last && $1 - last > longest { longest = $1 - last } { last = $1 } END { printf "%d\n", longest / 1000 }' "$RUN/log/customer.log"
+    local name=${1:-customer}
+    stop "$name"
+    awk 'last && $1 - last > longest { longest = $1 - last } { last = $1 } END { printf "%d\n", longest / 1000 }' "$RUN/log/$name.log"
 }

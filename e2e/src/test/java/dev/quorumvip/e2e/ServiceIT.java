@@ -1,142 +1,29 @@
 package dev.quorumvip.e2e;
 
-import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.Egress;
 import dev.quorumvip.crd.VirtualIP;
-import dev.quorumvip.crd.VirtualIPPool;
-import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.RecordingVerdict;
-import dev.quorumvip.e2e.probe.WireProbe;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Services of type LoadBalancer: what the cluster gives them answers on the wire. There is no kube-proxy; tests play it. */
-@SuppressWarnings("NullAway.Init") // the field is set before each test
-class ServiceIT extends KubernetesFixture {
-    private static final String FIRST = "10.77.0.60";
-    private static final String SECOND = "10.77.0.61";
-
-    /** Only for Services that ask for its pool. */
-    private static final String ELSEWHERE = "10.77.0.64";
-
-    private static final String OURS = "type: LoadBalancer, loadBalancerClass: quorumvip.io/vip, ports: [{port: 80}]";
-    private static final String WITHOUT_CLASS = "type: LoadBalancer, ports: [{port: 80}]";
-
-    private WireProbe wire;
-
-    @Override
-    void form() throws Exception {
-        wire = WireProbe.start(network, FIRST);
-        super.form();
-        applyAll("""
-                apiVersion: quorumvip.io/v1alpha1
-                kind: VirtualIPPool
-                metadata: {name: lan}
-                spec: {addresses: [%s-%s]}
-                ---
-                apiVersion: quorumvip.io/v1alpha1
-                kind: VirtualIPPool
-                metadata: {name: elsewhere}
-                spec: {addresses: [%s-%s], autoAssign: false}
-                """.formatted(FIRST, SECOND, ELSEWHERE, ELSEWHERE));
-    }
-
-    @Override
-    void unform() throws Exception {
-        wire.close();
-        super.unform();
-    }
-
-    @AfterEach
-    void nobodyAnswersForAnother() {
-        assertThat(new RecordingVerdict(wire.recording(testStart, Instant.now())).doubleAnswers())
-                .as("answers of two nodes for a Service's address")
-                .isEmpty();
-    }
-
-    private void applyAll(String yaml) {
-        var outcome = kubernetes.kubectl().attempt(yaml, "apply", "-f", "-");
-        assertThat(outcome.exitCode()).as(outcome.output()).isZero();
-    }
-
-    private void service(String name, String spec) {
-        service(name, "", spec);
-    }
-
-    private void service(String name, String annotations, String spec) {
-        applyAll("{apiVersion: v1, kind: Service, metadata: {name: %s, annotations: {%s}}, spec: {%s}}"
-                .formatted(name, annotations, spec));
-    }
-
-    private Service service(String name) {
-        return Objects.requireNonNull(kubernetes
-                .client()
-                .services()
-                .inNamespace("default")
-                .withName(name)
-                .get());
-    }
-
-    private List<LoadBalancerIngress> ingress(String name) {
-        return service(name).getStatus().getLoadBalancer().getIngress();
-    }
-
-    private void awaitIngress(String name, String address) {
-        awaitTrue(
-                name + " shows " + address,
-                () -> ingress(name).stream()
-                        .map(LoadBalancerIngress::getIp)
-                        .toList()
-                        .equals(List.of(address)));
-    }
-
-    private void delete(String service) {
-        kubernetes.kubectl().run("delete", "service", service, "--timeout=30s");
-    }
-
-    private Node answering() throws InterruptedException {
-        Optional<Answer> answer = wire.awaitAnswer(Instant.now(), PATIENCE);
-        assertThat(answer).as("an answer for " + FIRST).isPresent();
-        return cluster.nodeOf(answer.orElseThrow().mac()).orElseThrow();
-    }
-
-    private void assertSilent() throws InterruptedException {
-        assertThat(wire.awaitAnswer(Instant.now(), Duration.ofSeconds(1))).isEmpty();
-        assertThat(nodes()).noneMatch(node -> hasAddress(node, FIRST));
-    }
-
-    private List<VirtualIP> vipsOf(String service) {
-        return kubernetes
-                .client()
-                .resources(VirtualIP.class)
-                .withLabel("quorumvip.io/service-name", service)
-                .list()
-                .getItems();
-    }
-
+/** Services of type LoadBalancer: what the cluster gives them answers on the wire. */
+class ServiceIT extends ServiceFixture {
     @Test
     void aServicesAddressAnswersUntilTheServiceIsDeleted() throws Exception {
         service("shop", OURS);
@@ -251,13 +138,6 @@ class ServiceIT extends KubernetesFixture {
         awaitTrue("it is taken away", () -> ingress("shop").isEmpty());
         awaitTrue("from the node too", () -> nodes().stream().noneMatch(node -> hasAddress(node, SECOND)));
         delete("shop");
-    }
-
-    private void restartOperator(String... more) throws IOException {
-        assertThat(operator.terminate()).isZero();
-        operator = kubernetes.operator(
-                "operator-1",
-                Stream.of(asOperator("operator-1"), more).flatMap(Stream::of).toArray(String[]::new));
     }
 
     @Test
@@ -426,39 +306,27 @@ class ServiceIT extends KubernetesFixture {
         applyAll("""
                 apiVersion: quorumvip.io/v1alpha1
                 kind: VirtualIPPool
+                metadata: {name: general}
+                spec: {addresses: [10.77.0.66-10.77.0.67]}
+                ---
+                apiVersion: quorumvip.io/v1alpha1
+                kind: VirtualIPPool
                 metadata: {name: reserved}
-                spec: {addresses: [%s/32], autoAssign: false}
-                """.formatted(FIRST));
-        awaitPool("lan", ConditionType.OVERLAPPING, "True");
+                spec: {addresses: [10.77.0.66/32], autoAssign: false}
+                """);
+        awaitPool("general", ConditionType.OVERLAPPING, "True");
         awaitPool("reserved", ConditionType.OVERLAPPING, "True");
 
         service("anybody", OURS);
-        awaitIngress("anybody", SECOND);
+        awaitIngress("anybody", "10.77.0.67");
         service("chosen", "quorumvip.io/pool: reserved", OURS);
-        awaitIngress("chosen", FIRST);
+        awaitIngress("chosen", "10.77.0.66");
 
         delete("anybody");
         delete("chosen");
         kubernetes.kubectl().run("delete", "vippool", "reserved");
-        awaitPool("lan", ConditionType.OVERLAPPING, "False");
-    }
-
-    private Optional<VirtualIPPoolStatus> poolStatus(String name) {
-        return Optional.ofNullable(kubernetes
-                .client()
-                .resources(VirtualIPPool.class)
-                .withName(name)
-                .require()
-                .getStatus());
-    }
-
-    private void awaitPool(String name, String type, String expected) {
-        awaitTrue(
-                type + " of the pool " + name + " is " + expected,
-                () -> poolStatus(name).stream()
-                        .flatMap(status -> status.conditions().stream())
-                        .anyMatch(condition ->
-                                type.equals(condition.getType()) && expected.equals(condition.getStatus())));
+        awaitPool("general", ConditionType.OVERLAPPING, "False");
+        kubernetes.kubectl().run("delete", "vippool", "general");
     }
 
     @Test
@@ -479,6 +347,9 @@ class ServiceIT extends KubernetesFixture {
                     "a warning for " + vip,
                     () -> events(vip, "OutsideSubnet").stream().anyMatch(note -> note.contains("interfaceBySubnet")));
         }
+        awaitTrue(
+                "a warning on the Service",
+                () -> !events("far", "OutsideSubnet").isEmpty());
         assertThat(events(NAME, "OutsideSubnet")).isEmpty();
         delete("far");
         kubernetes.kubectl().run("delete", "vip/example", "vippool/dmz", "--timeout=30s");
@@ -510,10 +381,6 @@ class ServiceIT extends KubernetesFixture {
         awaitTrue("the address is on " + only, wire.answersFromNowOn(only.mac()::equals));
         delete("shop");
         allBut(only).forEach(node -> kubernetes.kubectl().run("label", "node", node.name(), label + "-"));
-    }
-
-    private void patch(String service, String patch) {
-        kubernetes.kubectl().run("patch", "service", service, "-p", patch);
     }
 
     /** From a pool of its own: for a while nobody is given that address. */
@@ -585,12 +452,13 @@ class ServiceIT extends KubernetesFixture {
         awaitTrue(
                 "an Event",
                 () -> events("late", "NoAddressLeft").stream()
-                        .anyMatch(note -> note.equals("no IPv4 address is left in the VirtualIPPool 'lan'")));
+                        .anyMatch(note ->
+                                note.startsWith("no IPv4 address is left in the VirtualIPPools 'lan', 'overflow'.")));
         awaitTrue(
                 "the pool says so",
                 () -> poolStatus("lan")
                         .filter(status ->
-                                Objects.equals(status.assigned(), 2L) && Objects.equals(status.availableIPv4(), 0L))
+                                Objects.equals(status.assigned(), 1L) && Objects.equals(status.availableIPv4(), 0L))
                         .isPresent());
         assertThat(ingress("late")).isEmpty();
 

@@ -130,6 +130,8 @@ final class ReconcilingTerm implements Term {
                 client,
                 settings.services(),
                 poster,
+                watch::view,
+                agents,
                 this::surroundings,
                 () -> inside(settings.egressExcept()),
                 mandate,

@@ -2,33 +2,31 @@ package dev.quorumvip.operator.allocation;
 
 import java.util.List;
 
-/** What came of an {@link AllocationRequest}. */
+/** The result of an {@link AllocationRequest}. */
 public sealed interface Allocation {
-    /** The addresses that the Service has from now on. */
+    /** The addresses that the Service has from now on, in the order of its families. */
     List<Address> addresses();
 
-    /**
-     * It has what it asked for.
-     *
-     * @param addresses in the order of its families
-     * @param pool the one that the first of them is of
-     */
-    record Given(List<Address> addresses, String pool) implements Allocation {
+    /** The pools of these addresses in the same order, each once. The first pool's template applies. */
+    List<String> pools();
+
+    /** The Service has what it requested. */
+    record Given(List<Address> addresses, List<String> pools) implements Allocation {
         public Given {
             addresses = List.copyOf(addresses);
+            pools = List.copyOf(pools);
         }
     }
 
     /**
-     * It has not, or not all of it.
+     * The request cannot be met, or not completely. The Service keeps the addresses for which there is no replacement.
      *
-     * @param message a sentence for people
-     * @param addresses what it has until then: those that it had, as far as there is nothing better for it
-     * @param pool the one that the first of them was taken from; empty if there is none
+     * @param message a sentence for users
      */
-    record Refused(Refusal why, String message, List<Address> addresses, String pool) implements Allocation {
+    record Refused(Refusal why, String message, List<Address> addresses, List<String> pools) implements Allocation {
         public Refused {
             addresses = List.copyOf(addresses);
+            pools = List.copyOf(pools);
         }
     }
 }

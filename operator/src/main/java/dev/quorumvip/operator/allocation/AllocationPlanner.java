@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * Allocates addresses to all Services at once, from the pools and the existing VirtualIPs.
  *
- * <p>A Service keeps its addresses while they match its request, or while there is no better choice. So a request that
- * cannot be met, or a pool that was deleted by mistake, removes no address of either family from the network. No
+ * <p>A Service's working address changes only if the Service requests another address or pool, or if its pool is deleted.
+ * Even then it stays while there is no replacement. No edit of a pool changes it (docs/adr/0058-services-keep-their-addresses.md). No
  * address is allocated twice. Two VirtualIPs may still get the same address if two operators were briefly active. The
  * address then belongs to the one that the agents accepted, or else {@link Claim#BY_RIGHT} decides. The other one gets
  * a new address.
@@ -38,10 +40,18 @@ public final class AllocationPlanner {
     /** The owner of each address, as shown to users. */
     private final Map<Address, String> taken = new HashMap<>();
 
-    /** Where the search continues in each range. Lower addresses are taken, and no address is freed within a plan. */
-    private final Map<AddressRange, Address> lookedUpTo = new HashMap<>();
+    private final Set<Address> working;
+    private final Map<String, FreeAddresses> supplies = new HashMap<>();
+    private final AddressHistory history;
 
-    private AllocationPlanner(Collection<Pool> pools, Collection<Claim> claims, Map<Address, String> nodes) {
+    private AllocationPlanner(
+            Collection<Pool> pools,
+            Collection<Claim> claims,
+            Map<Address, String> nodes,
+            Set<Address> working,
+            AddressHistory history) {
+        this.working = working;
+        this.history = history.with(pools, inUse(claims, List.of()));
         this.pools = pools.stream().sorted(Pool.ORDER).toList();
         this.assigning = this.pools.stream().map(pool -> pool.yieldingTo(pools)).toList();
         List<Claim> byRight = claims.stream().sorted(Claim.BY_RIGHT).toList();
@@ -50,6 +60,13 @@ public final class AllocationPlanner {
         // The agents refuse a node's address as a VIP.
         nodes.forEach(taken::putIfAbsent);
         byRight.forEach(claim -> claim.wanted().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
+    }
+
+    private static Set<Address> inUse(Collection<Claim> claims, Collection<Allocation> allocations) {
+        return Stream.concat(
+                        claims.stream().flatMap(claim -> Stream.concat(claim.wanted().stream(), claim.told().stream())),
+                        allocations.stream().flatMap(allocation -> allocation.addresses().stream()))
+                .collect(Collectors.toSet());
     }
 
     private static String owner(String vip) {
@@ -61,20 +78,24 @@ public final class AllocationPlanner {
      *
      * @param allocations by the name of the VirtualIP
      * @param uses by the name of the pool, including the new allocations
+     * @param history including the new allocations
      */
-    public record Plan(Map<String, Allocation> allocations, Map<String, PoolUse> uses) {}
+    public record Plan(Map<String, Allocation> allocations, Map<String, PoolUse> uses, AddressHistory history) {}
 
     /**
      * Answers every request.
      *
      * @param nodes the nodes' own addresses, each with its owner as shown to users
+     * @param working the addresses that are served or have been published, so that clients may use them
      */
     public static Plan plan(
             Collection<Pool> pools,
             Collection<Claim> claims,
             Map<Address, String> nodes,
+            Set<Address> working,
+            AddressHistory history,
             Collection<AllocationRequest> requests) {
-        AllocationPlanner planner = new AllocationPlanner(pools, claims, nodes);
+        AllocationPlanner planner = new AllocationPlanner(pools, claims, nodes, working, history);
         Map<String, Allocation> allocations = new LinkedHashMap<>();
         planner.inTurn(requests).forEach(request -> allocations.put(request.vip(), planner.answer(request)));
         planner.firstToRelease()
@@ -85,10 +106,10 @@ public final class AllocationPlanner {
                                 "this Service is exchanging addresses with another Service, "
                                         + "and has no address until the exchange is complete",
                                 List.of(),
-                                "")));
+                                List.of())));
         Map<String, PoolUse> uses = new HashMap<>();
         planner.pools.forEach(pool -> uses.put(pool.name(), PoolUse.of(pool, pools, planner.taken.keySet())));
-        return new Plan(allocations, uses);
+        return new Plan(allocations, uses, planner.history.with(pools, inUse(claims, allocations.values())));
     }
 
     /** Requests for a specific address come first, so that no other request takes that address. */
@@ -133,33 +154,69 @@ public final class AllocationPlanner {
             List<Family> missing = new ArrayList<>();
             for (Family family : request.families()) {
                 Optional<Address> address = Optional.ofNullable(wishes.get(family))
-                        .or(() -> first(had, family, fits(request)))
+                        .or(() -> first(had, family, fits(request).or(stays(request))))
                         .or(() -> first(request.shown(), family, fits(request).and(free(request))))
                         .or(() -> first(
                                 request.remembered(), family, mayGet(request).and(free(request))))
-                        .or(() -> lowestFree(candidates, family));
+                        .or(() -> nextFree(candidates, family));
                 address.ifPresentOrElse(given::add, () -> missing.add(family));
             }
             if (given.isEmpty() || (request.allFamilies() && !missing.isEmpty())) {
                 throw nothingLeft(candidates, missing);
             }
             given.forEach(address -> taken.put(address, owner(request.vip())));
-            String pool = poolOf(given.getFirst(), request);
             List<Address> kept = had.stream()
                     .filter(address -> missing.contains(address.family()) && !isLeft(address, request))
                     .toList();
-            if (kept.isEmpty()) {
-                return new Allocation.Given(given, pool);
-            }
-            RefusedException half = nothingLeft(candidates, missing);
-            return refused(half, inOrder(request, Stream.concat(given.stream(), kept.stream())), pool);
+            List<Address> all = inOrder(request, Stream.concat(given.stream(), kept.stream()));
+            List<String> from = all.stream()
+                    .map(address -> poolOf(address, request))
+                    .distinct()
+                    .toList();
+            Optional<RefusedException> problem = kept.isEmpty()
+                    ? all.stream()
+                            .flatMap(address -> withdrawn(address, request).stream())
+                            .findFirst()
+                    : Optional.of(nothingLeft(candidates, missing));
+            return problem.map(e -> refused(e, all, from)).orElseGet(() -> new Allocation.Given(all, from));
         } catch (RefusedException e) {
-            return refused(e, had, poolBefore(request));
+            return refused(
+                    e,
+                    had,
+                    had.stream()
+                            .map(address -> poolBefore(address, request))
+                            .distinct()
+                            .toList());
         }
     }
 
-    private static Allocation refused(RefusedException e, List<Address> addresses, String pool) {
-        return new Allocation.Refused(e.why, String.valueOf(e.getMessage()), addresses, pool);
+    private static Allocation refused(RefusedException e, List<Address> addresses, List<String> pools) {
+        return new Allocation.Refused(e.why, String.valueOf(e.getMessage()), addresses, pools);
+    }
+
+    /** Whether the request keeps an address and its pool, whatever that pool offers now. */
+    private Predicate<Address> stays(AllocationRequest request) {
+        return address -> home(address, request).isPresent();
+    }
+
+    /** The pool that assigned a working address, unless it was deleted or the Service requests another pool. */
+    private Optional<Pool> home(Address address, AllocationRequest request) {
+        String name = poolBefore(address, request);
+        return pools.stream()
+                .filter(pool -> working.contains(address) && pool.name().equals(name) && isMeant(pool, request))
+                .findFirst();
+    }
+
+    /** The warning for an address that stays, although its pool would not assign it to this Service any more. */
+    private Optional<RefusedException> withdrawn(Address address, AllocationRequest request) {
+        return home(address, request)
+                .filter(pool -> !pool.contains(address) || !pool.isFor(request))
+                .map(pool -> new RefusedException(
+                        Refusal.KEPT,
+                        (pool.contains(address)
+                                        ? "this Service is no longer allowed to use"
+                                        : address + " is no longer in")
+                                + " the VirtualIPPool '" + pool.name() + "'"));
     }
 
     private static List<Address> inOrder(AllocationRequest request, Stream<Address> addresses) {
@@ -294,21 +351,12 @@ public final class AllocationPlanner {
                 .toList();
     }
 
-    private Optional<Address> lowestFree(List<Pool> candidates, Family family) {
+    private Optional<Address> nextFree(List<Pool> candidates, Family family) {
         return candidates.stream()
-                .flatMap(pool -> pool.ranges().stream())
-                .filter(range -> range.first().family() == family)
-                .flatMap(range -> lowestFree(range).stream())
+                .map(pool -> supplies.computeIfAbsent(
+                        pool.name(), name -> new FreeAddresses(pool, history, taken::containsKey)))
+                .flatMap(supply -> supply.next(family).stream())
                 .findFirst();
-    }
-
-    private Optional<Address> lowestFree(AddressRange range) {
-        Address address = lookedUpTo.getOrDefault(range, range.first());
-        while (taken.containsKey(address)) {
-            address = address.next();
-        }
-        lookedUpTo.put(range, address);
-        return range.contains(address) ? Optional.of(address) : Optional.empty();
     }
 
     private static RefusedException nothingLeft(List<Pool> candidates, List<Family> missing) {
@@ -324,16 +372,22 @@ public final class AllocationPlanner {
                         + (candidates.size() == 1 ? "the VirtualIPPool " : "the VirtualIPPools ") + names);
     }
 
-    /** The pool whose template counts: the one that the address was taken from, or else the first that assigns it. */
+    /** The pool that assigned the address, or else the first one that could. */
     private String poolOf(Address address, AllocationRequest request) {
-        String before = poolBefore(request);
-        return Stream.concat(offering(assigning, address, request), offering(pools, address, request))
+        String before = poolBefore(address, request);
+        return Stream.of(
+                        home(address, request).stream(),
+                        offering(assigning, address, request),
+                        offering(pools, address, request))
+                .flatMap(Function.identity())
                 .min(Comparator.comparing(pool -> !pool.name().equals(before)))
                 .map(Pool::name)
                 .orElse(before);
     }
 
-    private String poolBefore(AllocationRequest request) {
-        return Optional.ofNullable(claims.get(request.vip())).map(Claim::pool).orElse("");
+    private String poolBefore(Address address, AllocationRequest request) {
+        return Optional.ofNullable(claims.get(request.vip()))
+                .map(claim -> claim.pool(address))
+                .orElse("");
     }
 }

@@ -3,6 +3,7 @@ package dev.quorumvip.operator.allocation;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -11,12 +12,17 @@ import java.util.Set;
  * @param vip its name
  * @param wanted those of its spec
  * @param told those that the agents know it to have; it has them until they are told others
- * @param pool the pool that they were taken from; empty if nobody says so
+ * @param pools the pool from which each wanted address was assigned, where that is recorded
  * @param standing what the agents said of its spec
  * @param since when it was made
  */
 public record Claim(
-        String vip, List<Address> wanted, List<Address> told, String pool, Standing standing, Instant since) {
+        String vip,
+        List<Address> wanted,
+        List<Address> told,
+        Map<Address, String> pools,
+        Standing standing,
+        Instant since) {
 
     /** What the agents said of a spec. It is known also while they are out of sight, and nobody knows what they were told. */
     public enum Standing {
@@ -33,6 +39,7 @@ public record Claim(
     public Claim {
         wanted = List.copyOf(wanted);
         told = List.copyOf(told);
+        pools = Map.copyOf(pools);
     }
 
     /** The same but for these addresses. */
@@ -41,12 +48,17 @@ public record Claim(
                 vip,
                 wanted.stream().filter(address -> !others.contains(address)).toList(),
                 told.stream().filter(address -> !others.contains(address)).toList(),
-                pool,
+                pools,
                 standing,
                 since);
     }
 
-    /** Whether the address is its, or still is. */
+    /** The pool from which an address was assigned; empty if that is not recorded. */
+    public String pool(Address address) {
+        return pools.getOrDefault(address, "");
+    }
+
+    /** Whether the VirtualIP has the address in its spec, or still has it in the agents. */
     public boolean has(Address address) {
         return wanted.contains(address) || told.contains(address);
     }

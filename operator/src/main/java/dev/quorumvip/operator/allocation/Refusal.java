@@ -1,23 +1,25 @@
 package dev.quorumvip.operator.allocation;
 
-/** Why a Service is given no address. */
+/** Why a Service does not have the address that its request and the pools call for. */
 public enum Refusal {
-    /** No pool gives anything to it. */
+    /** No pool assigns addresses to the Service. */
     NO_POOL("NoPool"),
-    /** The pool that it names is not there. */
+    /** The requested pool does not exist. */
     NO_SUCH_POOL("NoSuchPool"),
-    /** The pool that it wants something of is for others. */
+    /** The requested pool, or the pool of the requested address, is restricted to other Services. */
     POOL_NOT_ALLOWED("PoolNotAllowed"),
-    /** What it wishes can never be. */
+    /** The request is invalid. */
     INVALID_WISH("InvalidAddressWish"),
-    /** The address that it wishes is in no pool. */
+    /** The requested address is in no pool. */
     OUTSIDE_POOLS("AddressOutsidePools"),
-    /** The address that it wishes is another's. */
+    /** The requested address is in use. */
     ADDRESS_TAKEN("AddressTaken"),
-    /** It releases its address, so that Services that ask for each other's addresses can get them. */
+    /** The Service releases its address, so that Services that request each other's addresses can get them. */
     EXCHANGING("ExchangingAddresses"),
     /** The pools are exhausted. */
-    NO_ADDRESS_LEFT("NoAddressLeft");
+    NO_ADDRESS_LEFT("NoAddressLeft"),
+    /** The Service keeps a working address that its pool no longer offers to it. */
+    KEPT("AddressKept");
 
     private final String reason;
 
@@ -25,7 +27,7 @@ public enum Refusal {
         this.reason = reason;
     }
 
-    /** One word for an Event. */
+    /** The reason of the Event. */
     public String reason() {
         return reason;
     }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -73,6 +75,9 @@ public final class EventPoster extends Loop {
      */
     static final Duration RIGHTS_KNOWN = Duration.ofSeconds(10);
 
+    /** The warnings about a VirtualIP that is ready, although clients may not reach it. */
+    private static final Set<String> FOR_SERVICES_TOO = Set.of("OutsideSubnet", "ConflictDetected", "Stays");
+
     /** The namespace for Events about objects that have none. */
     private static final String NAMESPACE = "default";
 
@@ -108,6 +113,7 @@ public final class EventPoster extends Loop {
     private final BooleanSupplier known;
     private final Function<String, Optional<VirtualIP>> vips;
     private final EventTranslator translator;
+    private volatile Function<String, List<Service>> services = vip -> List.of();
 
     /** Work from other threads, for the poster's own thread. */
     private final BlockingQueue<Runnable> incoming = new LinkedBlockingQueue<>(10 * WAITING_MAX);
@@ -134,6 +140,11 @@ public final class EventPoster extends Loop {
         this.known = known;
         this.vips = vips;
         this.translator = new EventTranslator(wall);
+    }
+
+    /** Sets the function that finds a VirtualIP's Services. These get copies of some of its warnings. */
+    public void copyToServices(Function<String, List<Service>> users) {
+        services = users;
     }
 
     /** Handles an event of the cluster. Returns immediately. */
@@ -172,7 +183,13 @@ public final class EventPoster extends Loop {
     }
 
     private void enqueueAll(List<Notice> notices) {
-        notices.forEach(notice -> enqueue(new Due(notice, Optional.empty())));
+        for (Notice notice : notices) {
+            enqueue(new Due(notice, Optional.empty()));
+            if (FOR_SERVICES_TOO.contains(notice.reason())) {
+                services.apply(notice.about())
+                        .forEach(service -> enqueue(new Due(notice, Optional.of(reference(service)))));
+            }
+        }
     }
 
     private void enqueue(Due due) {

@@ -31,6 +31,12 @@ final class Backups {
     /** Shorter, because the Service has no address meanwhile, and the backup may have no VirtualIPs. */
     static final Duration WAIT_FOR_VIRTUAL_IP = Duration.ofMinutes(1);
 
+    private static final ServiceStep WAITING = new ServiceStep.Tell(
+            true,
+            "WaitingForVirtualIP",
+            "this Service seems to come from a backup. It waits up to a minute for its VirtualIP to be restored, and then gets"
+                    + " a new address");
+
     /** The uids of objects that are known not to wait for their other half. */
     private final Set<String> complete = new HashSet<>();
 
@@ -48,7 +54,9 @@ final class Backups {
             String recorded = service.getMetadata().getAnnotations().get(Marks.ASSIGNED);
             if (shown.isEmpty() && recorded == null && waits(service, WAIT_FOR_VIRTUAL_IP, now)) {
                 steps.computeIfPresent(
-                        key, (same, all) -> all.stream().anyMatch(ServiceStep.Create.class::isInstance) ? null : all);
+                        key,
+                        (same, all) ->
+                                all.stream().anyMatch(ServiceStep.Create.class::isInstance) ? List.of(WAITING) : all);
             } else if (isServed(service, sight) && !String.join(",", shown).equals(recorded)) {
                 List<ServiceStep> all = new ArrayList<>(steps.getOrDefault(key, List.of()));
                 if (all.stream().allMatch(ServiceStep.Tell.class::isInstance)) {
@@ -57,7 +65,7 @@ final class Backups {
                 }
             }
         });
-        return new ServicePlanner.Plan(steps, plan.uses());
+        return plan.withSteps(steps);
     }
 
     private static boolean isServed(Service service, ServiceSnapshot sight) {

@@ -4,6 +4,7 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolSpec;
+import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.allocation.AddressRange;
@@ -22,6 +23,7 @@ import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,7 +126,7 @@ final class Facts {
     }
 
     /** The API server gives a Service this port only where the policy is Local. */
-    private static OptionalInt healthPort(ServiceSpec spec) {
+    static OptionalInt healthPort(ServiceSpec spec) {
         Integer port = spec.getHealthCheckNodePort();
         return "Local".equals(spec.getExternalTrafficPolicy()) && port != null && port > 0
                 ? OptionalInt.of(port)
@@ -143,17 +145,17 @@ final class Facts {
     static VipFacts of(VirtualIP vip) {
         ObjectMeta metadata = vip.getMetadata();
         Map<String, String> labels = metadata.getLabels();
-        Claim claim = new Claim(
-                metadata.getName(),
-                addresses(vip.getSpec().addresses()),
-                addresses(told(vip)),
-                labels.getOrDefault(Marks.POOL, ""),
-                standing(vip),
-                made(vip));
+        List<Address> wanted = addresses(vip.getSpec().addresses());
+        String pool = labels.getOrDefault(Marks.POOL, "");
+        Map<Address, String> pools = new HashMap<>();
+        wanted.forEach(address ->
+                pools.putIfAbsent(address, pools.isEmpty() ? pool : labels.getOrDefault(Marks.SECOND_POOL, pool)));
+        Claim claim = new Claim(metadata.getName(), wanted, addresses(told(vip)), pools, standing(vip), made(vip));
         return new VipFacts(
                 claim,
                 ServiceKey.of(metadata.getName(), labels),
                 vip.getSpec(),
+                Objects.requireNonNullElse(metadata.getGeneration(), 0L),
                 metadata.getDeletionTimestamp() != null,
                 isServed(vip),
                 metadata.getAnnotations().getOrDefault(Marks.SHARED_BY, ""));
@@ -204,6 +206,12 @@ final class Facts {
                         spec.serviceSelector()),
                 spec.template(),
                 problems);
+    }
+
+    static String usedAddresses(VirtualIPPool pool) {
+        return Optional.ofNullable(pool.getStatus())
+                .map(VirtualIPPoolStatus::usedAddresses)
+                .orElse("");
     }
 
     /** With or without a prefix; what is none is left out, such as a host name that another controller put there. */

@@ -16,6 +16,9 @@ public final class Marks {
     /** On a Service: the pool that it wants an address of. On a VirtualIP, as a label: the pool that it has one of. */
     public static final String POOL = "quorumvip.io/pool";
 
+    /** On a VirtualIP, as a label: the pool of its second address, if that differs from {@link #POOL}. */
+    static final String SECOND_POOL = "quorumvip.io/second-pool";
+
     /** On a Service, set by the operator: the addresses that it has. Unlike its status, this is restored from a backup. */
     static final String ASSIGNED = "quorumvip.io/assigned-addresses";
 

@@ -4,6 +4,7 @@ import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPSpec;
+import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
@@ -18,9 +19,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -70,7 +73,7 @@ final class PlanRunner implements AutoCloseable {
     private final Attempts attempts;
     private final Semaphore turns = new Semaphore(WRITES_AT_ONCE);
     private final Semaphore retries = new Semaphore(RETRIES_AT_ONCE);
-    private final Map<ServiceKey, String> complaints = new ConcurrentHashMap<>();
+    private final Map<ServiceKey, Set<String>> complaints = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -108,7 +111,10 @@ final class PlanRunner implements AutoCloseable {
         attempts.forgetOld();
         List<Callable<Duration>> work = new ArrayList<>();
         plan.steps().forEach((key, steps) -> work.add(() -> inTurn(key.toString(), () -> carryOut(key, sight, steps))));
-        plan.uses().forEach((pool, use) -> work.add(() -> inTurn(named(pool), () -> tell(sight.pool(pool), use))));
+        plan.uses()
+                .forEach((pool, use) -> work.add(() -> inTurn(
+                        named(pool),
+                        () -> tell(sight.pool(pool), use, plan.history().of(pool)))));
         Duration again = WITHOUT_CHANGE;
         for (Future<Duration> done : workers.invokeAll(work)) {
             try {
@@ -173,7 +179,13 @@ final class PlanRunner implements AutoCloseable {
             try {
                 carryOut(key, sight, step);
             } catch (KubernetesClientException e) {
+                if (attempts.isFailing(key.toString()) && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    sight.service(key).ifPresent(service -> tell(service, failure(step, Reason.of(e))));
+                }
                 return failed(e, describe(step), key.toString(), steps, version);
+            } catch (RuntimeException e) {
+                sight.service(key).ifPresent(service -> tell(service, failure(step, e.toString())));
+                throw e;
             }
             complains |= step instanceof ServiceStep.Tell tell && tell.warning();
         }
@@ -183,6 +195,15 @@ final class PlanRunner implements AutoCloseable {
             attempts.succeeded(key.toString(), steps);
         }
         return WITHOUT_CHANGE;
+    }
+
+    private static ServiceStep.Tell failure(ServiceStep step, String why) {
+        return new ServiceStep.Tell(
+                true,
+                "RequestFailed",
+                "the " + describe(step)
+                        + " failed, and will be retried. Check that admission policies, quotas and RBAC allow"
+                        + " it, and that the chart's CRDs are applied. The error: " + why);
     }
 
     private static String describe(ServiceStep step) {
@@ -222,10 +243,10 @@ final class PlanRunner implements AutoCloseable {
             case ServiceStep.Hold() -> writes.hold(service.orElseThrow(), true);
             case ServiceStep.Release() -> writes.hold(service.orElseThrow(), false);
             case ServiceStep.Show(List<String> addresses) -> writes.show(service.orElseThrow(), addresses);
-            case ServiceStep.Create(ServiceKey owner, String pool, VirtualIPSpec spec) ->
-                written.accept(writes.create(owner, pool, spec));
-            case ServiceStep.Change(String vip, String pool, VirtualIPSpec spec) ->
-                written.accept(writes.change(sight.vip(vip).orElseThrow(), pool, spec));
+            case ServiceStep.Create(ServiceKey owner, List<String> pools, VirtualIPSpec spec) ->
+                written.accept(writes.create(owner, pools, spec));
+            case ServiceStep.Change(String vip, List<String> pools, VirtualIPSpec spec) ->
+                written.accept(writes.change(sight.vip(vip).orElseThrow(), pools, spec));
             case ServiceStep.RecordSharing(String vip, String sharedBy) ->
                 written.accept(writes.recordSharing(sight.vip(vip).orElseThrow(), sharedBy));
             case ServiceStep.Remember(List<String> addresses) -> writes.remember(service.orElseThrow(), addresses);
@@ -245,13 +266,16 @@ final class PlanRunner implements AutoCloseable {
     }
 
     /** What is wrong is told once, and again while it lasts; by the same name, so that another operator does not repeat it. */
-    private void tell(Service service, ServiceStep.Tell tell) {
+    void tell(Service service, ServiceStep.Tell tell) {
         Instant now = wall.instant();
-        String key = tell.warning()
-                ? tell.note() + "/" + now.getEpochSecond() / TELL_AGAIN.toSeconds()
-                : tell.note() + "/" + now;
-        if (tell.warning() && key.equals(complaints.put(Facts.key(service), key))) {
-            return;
+        String period = "/" + now.getEpochSecond() / TELL_AGAIN.toSeconds();
+        String key = tell.note() + (tell.warning() ? period : "/" + now);
+        if (tell.warning()) {
+            Set<String> posted = complaints.computeIfAbsent(Facts.key(service), first -> new HashSet<>());
+            posted.removeIf(earlier -> !earlier.endsWith(period));
+            if (!posted.add(key)) {
+                return;
+            }
         }
         poster.tell(
                 service,
@@ -265,8 +289,8 @@ final class PlanRunner implements AutoCloseable {
                         now));
     }
 
-    private Duration tell(VirtualIPPool pool, PoolUse use) {
-        VirtualIPPoolStatus status = PoolStatuses.of(pool, Facts.of(pool), use, wall.instant());
+    private Duration tell(VirtualIPPool pool, PoolUse use, List<Address> used) {
+        VirtualIPPoolStatus status = PoolStatuses.of(pool, Facts.of(pool), use, used, wall.instant());
         if (status.equals(pool.getStatus())) {
             return WITHOUT_CHANGE;
         }

@@ -6,6 +6,8 @@ import static dev.quorumvip.crd.ConditionType.OVERLAPPING;
 
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
+import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.allocation.Family;
 import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.vip.Conditions;
@@ -24,7 +26,7 @@ final class PoolStatuses {
 
     private PoolStatuses() {}
 
-    static VirtualIPPoolStatus of(VirtualIPPool pool, PoolFacts facts, PoolUse use, Instant now) {
+    static VirtualIPPoolStatus of(VirtualIPPool pool, PoolFacts facts, PoolUse use, List<Address> used, Instant now) {
         List<Condition> before = Optional.ofNullable(pool.getStatus())
                 .map(VirtualIPPoolStatus::conditions)
                 .orElse(List.of());
@@ -46,7 +48,8 @@ final class PoolStatuses {
                                 overlapping(use)),
                         before,
                         generation,
-                        now));
+                        now),
+                used.isEmpty() ? null : AddressHistory.format(used));
     }
 
     private static Word accepted(List<String> problems) {

@@ -1,10 +1,16 @@
 package dev.quorumvip.operator.service;
 
+import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.operator.agents.AgentApi;
+import dev.quorumvip.operator.agents.AgentSwitchboard;
+import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.quorum.QuorumView;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,8 +19,11 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -58,6 +67,13 @@ public final class ServiceController extends Loop {
     private final Backups backups = new Backups();
     private final ClassHints hints;
     private final InstantSource wall;
+    private final Supplier<QuorumView> view;
+    private final AgentSwitchboard agents;
+    private final EndpointNodes endpoints;
+    private final CheckExpediter expediter;
+    private final Patience patience;
+    private final OutageWarnings outages;
+    private AddressHistory history = AddressHistory.NONE;
     private boolean watching;
     private Duration wait = PlanRunner.WITHOUT_CHANGE;
 
@@ -65,6 +81,7 @@ public final class ServiceController extends Loop {
      * Creates a controller without starting it.
      *
      * @param poster posts Events
+     * @param view the agents' state
      * @param surroundings the addresses that nodes and other VIPs use
      * @param inside the networks that are exempt from egress NAT, the most important first
      * @param mandate whether no other replica can be leading
@@ -74,6 +91,8 @@ public final class ServiceController extends Loop {
             KubernetesClient client,
             ServicePolicy policy,
             EventPoster poster,
+            Supplier<QuorumView> view,
+            AgentSwitchboard agents,
             Supplier<Surroundings> surroundings,
             Supplier<List<String>> inside,
             BooleanSupplier mandate,
@@ -92,7 +111,36 @@ public final class ServiceController extends Loop {
                 .register(metrics);
         this.writes = new ServiceWrites(client, policy);
         this.runner = new PlanRunner(client, policy, poster, mandate, nanos, wall, written::add, this::progressed);
-        this.informers = new ServiceInformers(client, policy, news::release);
+        this.view = view;
+        this.agents = agents;
+        this.patience = new Patience(nanos);
+        this.outages = new OutageWarnings(patience);
+        this.expediter = new CheckExpediter(this::agentOn);
+        this.endpoints = new EndpointNodes(client, wall.instant(), this::endpointsChanged);
+        this.informers = new ServiceInformers(client, policy, endpoints, news::release);
+        poster.copyToServices(informers::users);
+    }
+
+    private void endpointsChanged(ServiceKey service, String node) {
+        informers.localVip(service).ifPresent(vip -> expediter.expedite(vip, node));
+    }
+
+    private Optional<AgentApi> agentOn(String node) {
+        return view.get().agents().stream()
+                .filter(sight ->
+                        sight.agent().node().equals(node) && sight.standing().isPresent())
+                .findFirst()
+                .map(sight -> agents.to(sight.agent()));
+    }
+
+    private Map<String, List<String>> subnetsOf(String node) {
+        progressed();
+        Optional<AgentApi> agent = agentOn(node);
+        try {
+            return agent.isPresent() ? agent.get().subnets() : Map.of();
+        } catch (AgentCallException e) {
+            return Map.of();
+        }
     }
 
     @Override
@@ -100,6 +148,7 @@ public final class ServiceController extends Loop {
         super.close();
         runner.close();
         informers.close();
+        expediter.close();
         // Clears the gauge, because another replica may report it next.
         free.register(List.of(), true);
     }
@@ -113,13 +162,31 @@ public final class ServiceController extends Loop {
         news.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS);
         Thread.sleep(GATHERING);
         news.drainPermits();
-        if (!informers.upToDate() || !mandate.getAsBoolean()) {
+        if (!mandate.getAsBoolean()) {
+            wait = SOON;
+        } else if (!informers.upToDate()) {
+            warnPendingServices();
             wait = SOON;
         } else if (!hasAllComeBack()) {
             wait = Duration.ZERO;
         } else {
             wait = look();
         }
+    }
+
+    /** While an informer fails, no Service gets an address. */
+    private void warnPendingServices() {
+        if (patience.lasts("informers") && !informers.failure().isEmpty()) {
+            ServiceStep.Tell warning = new ServiceStep.Tell(
+                    true,
+                    "RequestFailed",
+                    "the operator cannot watch VirtualIPPools, VirtualIPs or EndpointSlices, so it assigns no addresses."
+                            + " Apply the chart's CRDs and RBAC rules. The error: " + informers.failure());
+            informers.sight().services().values().stream()
+                    .filter(service -> Facts.ingress(service).isEmpty())
+                    .forEach(service -> runner.tell(service, warning));
+        }
+        patience.endPass();
     }
 
     /**
@@ -156,18 +223,27 @@ public final class ServiceController extends Loop {
     private Duration look() throws InterruptedException {
         ServiceSnapshot sight = informers.sight();
         Surroundings around = strangers.judged(surroundings.get(), nanos.getAsLong());
+        List<ServiceFacts> services = sight.services().values().stream()
+                .map(service ->
+                        Facts.of(service, policy.isWanted(service), sight.vips().keySet()))
+                .toList();
+        Map<String, Map<String, List<String>>> subnets = new HashMap<>();
+        NodeView nodes =
+                new NodeView(view.get(), endpoints::of, node -> subnets.computeIfAbsent(node, this::subnetsOf));
+        sight.pools().forEach((name, pool) -> history = history.restoring(name, Facts.usedAddresses(pool)));
         ServicePlanner.Plan plan = ServicePlanner.plan(
-                sight.services().values().stream()
-                        .map(service -> Facts.of(
-                                service, policy.isWanted(service), sight.vips().keySet()))
-                        .toList(),
+                services,
                 sight.pools().values().stream().map(Facts::of).toList(),
                 sight.vips().values().stream().map(Facts::of).toList(),
                 around,
                 policy,
-                EgressFacts.of(informers.slices(), inside.get()));
+                EgressFacts.of(informers.slices(), inside.get()),
+                history,
+                new TemplateGuard(nodes, patience));
+        history = plan.history();
         free.register(rows(plan.uses()), true);
-        Duration again = runner.run(backups.amend(plan, sight, wall.instant()), sight);
+        ServicePlanner.Plan amended = outages.amend(backups.amend(plan, sight, wall.instant()), services, sight, nodes);
+        Duration again = Collections.min(List.of(patience.endPass(), runner.run(amended, sight)));
         boolean hintsDue = hints.post(informers.unserved(), wall.instant());
         // Only a later pass can tell whether a conflict persists.
         boolean passing = around.conflicts().values().stream().anyMatch(conflict -> !conflict.stays());

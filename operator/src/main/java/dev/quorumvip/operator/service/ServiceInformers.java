@@ -5,6 +5,7 @@ import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.vip.Conditions;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -19,6 +20,8 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -37,17 +40,21 @@ final class ServiceInformers implements AutoCloseable {
     private final ServicePolicy policy;
     private final Runnable changed;
     private final AtomicBoolean warned = new AtomicBoolean();
+    private final EndpointNodes endpoints;
     private final SharedIndexInformer<Service> services;
     private final SharedIndexInformer<VirtualIPPool> pools;
     private final SharedIndexInformer<VirtualIP> vips;
     private final SharedIndexInformer<EndpointSlice> slices;
+    private volatile String failure = "";
 
     /**
      * Knows nothing before it is started.
      *
      * @param changed is to return at once
      */
-    ServiceInformers(KubernetesClient client, ServicePolicy policy, Runnable changed) {
+    ServiceInformers(KubernetesClient client, ServicePolicy policy, EndpointNodes endpoints, Runnable changed) {
+        this.endpoints = endpoints;
+        retrying(endpoints.informer());
         this.policy = policy;
         this.changed = changed;
         vips = informer(client.resources(VirtualIP.class).runnableInformer(0), (before, now) -> true);
@@ -66,7 +73,7 @@ final class ServiceInformers implements AutoCloseable {
     }
 
     private Stream<SharedIndexInformer<?>> all() {
-        return Stream.of(vips, pools, slices, services);
+        return Stream.of(vips, pools, slices, endpoints.informer(), services);
     }
 
     /** Begins to watch. Returns before anything is known. */
@@ -77,7 +84,12 @@ final class ServiceInformers implements AutoCloseable {
     private <T extends HasMetadata> SharedIndexInformer<T> informer(
             SharedIndexInformer<T> informer, BiPredicate<T, T> concernsUs) {
         informer.addEventHandler(new Teller<>(concernsUs));
+        return retrying(informer);
+    }
+
+    private <T> SharedIndexInformer<T> retrying(SharedIndexInformer<T> informer) {
         informer.exceptionHandler((started, failure) -> {
+            this.failure = Reason.of(failure);
             if (!started && warned.compareAndSet(false, true)) {
                 LOG.atWarn()
                         .addKeyValue("reason", Reason.of(failure))
@@ -91,6 +103,28 @@ final class ServiceInformers implements AutoCloseable {
     /** Whether all of them have been read, and are followed: after an outage each finds the API server again by itself. */
     boolean upToDate() {
         return all().allMatch(informer -> informer.hasSynced() && informer.isWatching());
+    }
+
+    /** The last failure of an informer; empty if there was none. */
+    String failure() {
+        return failure;
+    }
+
+    /** The name of a Service's VirtualIP; empty unless the Service is ours and has the policy Local. */
+    Optional<String> localVip(ServiceKey key) {
+        Set<String> own = vips.getStore().getByKey(key.vip()) == null ? Set.of() : Set.of(key.vip());
+        return Optional.ofNullable(services.getStore().getByKey(key.toString()))
+                .filter(service -> policy.isWanted(service)
+                        && Facts.healthPort(service.getSpec()).isPresent())
+                .map(service -> Facts.owner(service, own).vip());
+    }
+
+    /** The Services that use a VirtualIP. */
+    List<Service> users(String vip) {
+        return services.getStore().list().stream()
+                .filter(service -> policy.isWanted(service)
+                        && Facts.owner(service, Set.of(vip)).vip().equals(vip))
+                .toList();
     }
 
     /** What is known now. */

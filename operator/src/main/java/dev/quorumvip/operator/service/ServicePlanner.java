@@ -1,13 +1,9 @@
 package dev.quorumvip.operator.service;
 
-import dev.quorumvip.crd.HealthCheck;
-import dev.quorumvip.crd.HttpCheck;
-import dev.quorumvip.crd.HttpMethod;
-import dev.quorumvip.crd.HttpScheme;
-import dev.quorumvip.crd.NodeExpression;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPTemplate;
 import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.allocation.Allocation;
 import dev.quorumvip.operator.allocation.AllocationPlanner;
 import dev.quorumvip.operator.allocation.Claim;
@@ -21,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,39 +31,34 @@ import org.jspecify.annotations.Nullable;
  * After a Service is ours: it gets our finalizer, and a VirtualIP with addresses.
  * After a node has them: the Service shows them in its status.
  * After another machine was found to have one, for longer than a moment: it gets another one, unless it asks for that one.
- * After it asks for something else, or its pool's template says something else: its VirtualIP is changed.
+ * After it asks for something else, or its pool's template says something else: its VirtualIP is changed, unless
+ *     the new template would interrupt a working address ({@link TemplateGuard}).
  * After it is ours no more, or is deleted: its VirtualIP is deleted, and once that is gone our finalizer is taken off.
  * </pre>
  */
 final class ServicePlanner {
-    /** Where agents ask their own node: kube-proxy may serve its health checks at that address alone. */
-    private static final String NODE = "node.quorumvip";
-
-    /**
-     * A handover takes some milliseconds, and a node without endpoints serves nobody: so two failures are enough, and one
-     * success.
-     */
-    private static final int FAILURES = 2;
-
-    private static final int SUCCESSES = 1;
-
-    /** The definition of VirtualIPs has no room for more. */
-    private static final int MOST_PORTS = 256;
-
     /**
      * What to do.
      *
      * @param steps for each Service, in this order; if one of them fails, those after it are not to be done
      * @param uses how much of each pool is given away then
+     * @param history the addresses that have been in use by then
      */
-    record Plan(Map<ServiceKey, List<ServiceStep>> steps, Map<String, PoolUse> uses) {}
+    record Plan(Map<ServiceKey, List<ServiceStep>> steps, Map<String, PoolUse> uses, AddressHistory history) {
+        Plan withSteps(Map<ServiceKey, List<ServiceStep>> others) {
+            return new Plan(others, uses, history);
+        }
+    }
 
     private final Map<String, PoolFacts> pools;
     private final Map<String, VipFacts> vips;
     private final Surroundings surroundings;
-    private final ServicePolicy policy;
-    private final EgressFacts egress;
     private final Sharing sharing;
+    private final ServiceSpecs specs;
+    private final TemplateGuard guard;
+
+    /** The addresses that clients may use: those that are served, or that a Service shows or showed before a restore. */
+    private final Set<Address> working = new HashSet<>();
 
     /** What is given to nobody, and whose each address is, as people are told. */
     private final Map<Address, String> strangers;
@@ -79,10 +69,16 @@ final class ServicePlanner {
             Map<String, VipFacts> vips,
             Surroundings surroundings,
             ServicePolicy policy,
-            EgressFacts egress) {
-        this.policy = policy;
-        this.egress = egress;
+            EgressFacts egress,
+            TemplateGuard guard) {
         this.sharing = new Sharing(services, vips);
+        this.specs = new ServiceSpecs(policy, egress, sharing);
+        this.guard = guard;
+        services.forEach(service -> working.addAll(service.request().shown()));
+        services.forEach(service -> working.addAll(service.request().remembered()));
+        vips.values().stream()
+                .filter(VipFacts::served)
+                .forEach(vip -> working.addAll(vip.claim().told()));
         this.pools = pools;
         this.vips = vips;
         this.surroundings = surroundings;
@@ -115,20 +111,25 @@ final class ServicePlanner {
             Collection<VipFacts> vips,
             Surroundings surroundings,
             ServicePolicy policy,
-            EgressFacts egress) {
+            EgressFacts egress,
+            AddressHistory history,
+            TemplateGuard guard) {
         ServicePlanner planner = new ServicePlanner(
                 services,
                 pools.stream().collect(Collectors.toMap(pool -> pool.pool().name(), Function.identity())),
                 vips.stream().collect(Collectors.toMap(VipFacts::name, Function.identity())),
                 surroundings,
                 policy,
-                egress);
+                egress,
+                guard);
         AllocationPlanner.Plan allocated = AllocationPlanner.plan(
                 pools.stream().map(PoolFacts::pool).toList(),
                 planner.claims()
                         .map(claim -> claim.without(planner.strangers.keySet()))
                         .toList(),
                 planner.withoutOwner(),
+                planner.working,
+                history,
                 planner.sharing.speakers().stream()
                         .filter(service -> !planner.isNameTaken(service))
                         .map(ServiceFacts::request)
@@ -139,7 +140,7 @@ final class ServicePlanner {
         }
         planner.orphans(services).forEach(steps::put);
         steps.values().removeIf(List::isEmpty);
-        return new Plan(steps, allocated.uses());
+        return new Plan(steps, allocated.uses(), allocated.history());
     }
 
     /** Addresses that no VIP has, and that none may be given. */
@@ -163,7 +164,7 @@ final class ServicePlanner {
         if (refusal.isPresent()) {
             // While it shows the address, kube-proxy would take the other Service's traffic to it.
             List<ServiceStep> steps = new ArrayList<>(showing(service, List.of()));
-            steps.add(new ServiceStep.Tell(true, "AddressNotShared", refusal.get()));
+            steps.add(new ServiceStep.Tell(true, "AddressNotShared", refusal.get() + ". " + Advice.NOT_SHARED));
             return steps;
         }
         String name = service.request().vip();
@@ -185,37 +186,28 @@ final class ServicePlanner {
             return List.of();
         }
         List<ServiceStep> steps = new ArrayList<>();
-        switch (allocation) {
-            case Allocation.Given(List<Address> addresses, String pool) -> {
-                if (!service.held()) {
-                    steps.add(new ServiceStep.Hold());
-                }
-                VirtualIPTemplate template =
-                        Objects.requireNonNull(pools.get(pool)).template();
-                steps.addAll(conflicts(vip));
-                if (sharing.leads(service)) {
-                    steps.addAll(have(service, vip, pool, spec(service, vip, template, addresses), addresses));
-                }
+        List<Address> addresses = allocation.addresses();
+        if (allocation instanceof Allocation.Given) {
+            if (!service.held()) {
+                steps.add(new ServiceStep.Hold());
             }
-            case Allocation.Refused(var why, String message, List<Address> kept, String pool) -> {
-                if (vip == null || !sharing.leads(service)) {
-                    // There is nothing to change, or another Service has it changed.
-                } else if (kept.isEmpty()) {
-                    // With nothing better it goes on to ask for an address that another machine has.
-                    if (vip.addresses().stream().noneMatch(strangers::containsKey)) {
-                        steps.add(new ServiceStep.Delete(vip.name()));
-                    }
-                } else {
-                    VirtualIPTemplate template = Optional.ofNullable(pools.get(pool))
-                            .map(PoolFacts::template)
-                            .orElseGet(() -> VirtualIPTemplate.of(vip.spec()));
-                    steps.addAll(have(service, vip, pool, spec(service, vip, template, kept), kept));
-                }
-                steps.add(new ServiceStep.Tell(
-                        true,
-                        why.reason(),
-                        message + (kept.isEmpty() ? "" : "; the Service keeps " + text(kept) + " for now")));
-            }
+            steps.addAll(conflicts(vip));
+        }
+        if (!sharing.leads(service)) {
+            // Another Service's steps change the VirtualIP.
+        } else if (!addresses.isEmpty()) {
+            steps.addAll(have(service, vip, allocation));
+        } else if (vip != null && vip.addresses().stream().noneMatch(strangers::containsKey)) {
+            // Without an alternative, it keeps asking for an address that another machine has.
+            steps.add(new ServiceStep.Delete(vip.name()));
+        }
+        if (allocation instanceof Allocation.Refused refused) {
+            String kept = addresses.isEmpty() ? "" : "; the Service keeps " + text(addresses) + " for now";
+            steps.add(new ServiceStep.Tell(
+                    true,
+                    refused.why().reason(),
+                    refused.message() + kept + ". "
+                            + Advice.of(refused.why(), service.request().vip())));
         }
         steps.addAll(show(service, vip, allocation.addresses()));
         return steps;
@@ -229,73 +221,46 @@ final class ServicePlanner {
                         true,
                         "AddressConflict",
                         Objects.requireNonNull(surroundings.conflicts().get(address))
-                                        .claimant() + " already uses " + address))
+                                        .claimant() + " already uses " + address + ". " + Advice.CONFLICT))
                 .limit(1)
                 .toList();
     }
 
-    private List<ServiceStep> have(
-            ServiceFacts service, @Nullable VipFacts vip, String pool, VirtualIPSpec spec, List<Address> addresses) {
+    /** The steps that create or update the VirtualIP. */
+    private List<ServiceStep> have(ServiceFacts service, @Nullable VipFacts vip, Allocation allocation) {
         String name = service.request().vip();
+        List<Address> addresses = allocation.addresses();
+        List<String> from = allocation.pools();
         ServiceStep.Tell assigned = new ServiceStep.Tell(
                 false,
                 "AddressAssigned",
-                "assigned " + text(addresses) + " from the VirtualIPPool '" + pool + "' (VirtualIP '" + name + "')");
+                "assigned " + text(addresses) + " from the VirtualIPPool '" + String.join("' and '", from)
+                        + "' (VirtualIP '" + name + "')");
+        VirtualIPTemplate template = Optional.ofNullable(pools.get(from.getFirst()))
+                .map(PoolFacts::template)
+                .orElseGet(
+                        () -> VirtualIPTemplate.of(Objects.requireNonNull(vip).spec()));
+        VirtualIPSpec spec = specs.of(service, vip, template, addresses);
         if (vip == null) {
-            return List.of(new ServiceStep.Create(service.owner(), pool, spec), assigned);
+            return List.of(new ServiceStep.Create(service.owner(), from, spec), assigned);
         }
-        if (vip.spec().equals(spec) && vip.claim().pool().equals(pool)) {
-            String sharedBy = sharing.sharedBy(service);
-            return sharedBy.equals(vip.sharedBy()) ? List.of() : List.of(new ServiceStep.RecordSharing(name, sharedBy));
+        List<ServiceStep> steps = new ArrayList<>();
+        if (!spec.equals(vip.spec())
+                && addresses.stream().filter(working::contains).anyMatch(vip.addresses()::contains)) {
+            TemplateGuard.Verdict verdict = guard.review(service, vip, from.getFirst(), template, spec);
+            spec = specs.of(service, vip, verdict.template(), addresses);
+            verdict.warning().ifPresent(steps::add);
         }
-        ServiceStep change = new ServiceStep.Change(name, pool, spec);
-        return vip.addresses().equals(addresses) ? List.of(change) : List.of(change, assigned);
-    }
-
-    /**
-     * Whether it is paused is a person's to say, on the VirtualIP itself. One that was made before nodes were excluded, or ports
-     * limited, stays as it is: an upgrade changes nothing for clients.
-     */
-    private VirtualIPSpec spec(
-            ServiceFacts service, @Nullable VipFacts vip, VirtualIPTemplate template, List<Address> addresses) {
-        return template.with(
-                addresses.stream().map(Address::cidr).toList(),
-                policy.excluding()
-                        && (vip == null || vip.spec().nodeExpressions().contains(NodeExpression.NOT_EXCLUDED)),
-                localEndpoints(service.healthPort()),
-                vip != null && vip.spec().paused(),
-                policy.portsOnly() && (vip == null || !vip.spec().ports().isEmpty()) ? ports(service) : List.of(),
-                egress.of(sharing.together(service)));
-    }
-
-    /** In an order that does not change. A Service with more ports than a VirtualIP can name is not limited. */
-    private List<String> ports(ServiceFacts service) {
-        List<String> ports = sharing.together(service).stream()
-                .flatMap(each -> each.ports().stream())
-                .distinct()
-                .sorted()
-                .toList();
-        return ports.size() > MOST_PORTS ? List.of() : ports;
-    }
-
-    /** kube-proxy answers 200 on nodes with ready endpoints, and 503 on the others. */
-    private static List<HealthCheck> localEndpoints(OptionalInt port) {
-        if (port.isEmpty()) {
-            return List.of();
+        String sharedBy = sharing.sharedBy(service);
+        if (!vip.spec().equals(spec) || !vip.pools().equals(from)) {
+            steps.add(new ServiceStep.Change(name, from, spec));
+        } else if (!sharedBy.equals(vip.sharedBy())) {
+            steps.add(new ServiceStep.RecordSharing(name, sharedBy));
         }
-        HttpCheck http = new HttpCheck(
-                port.getAsInt(),
-                HttpScheme.HTTP,
-                NODE,
-                "/healthz",
-                HttpMethod.GET,
-                Map.of(),
-                null,
-                List.of("200"),
-                null,
-                null);
-        return List.of(new HealthCheck(
-                VirtualIPTemplate.LOCAL_ENDPOINTS, http, null, null, "1s", null, FAILURES, SUCCESSES, "0s", null));
+        if (!vip.addresses().equals(addresses)) {
+            steps.add(assigned);
+        }
+        return steps;
     }
 
     /**

@@ -13,10 +13,10 @@ sealed interface ServiceStep {
     record Release() implements ServiceStep {}
 
     /** Make its VirtualIP, which has the name that its owner gives it. */
-    record Create(ServiceKey owner, String pool, VirtualIPSpec spec) implements ServiceStep {}
+    record Create(ServiceKey owner, List<String> pools, VirtualIPSpec spec) implements ServiceStep {}
 
     /** Change its VirtualIP. */
-    record Change(String vip, String pool, VirtualIPSpec spec) implements ServiceStep {}
+    record Change(String vip, List<String> pools, VirtualIPSpec spec) implements ServiceStep {}
 
     /** Record on its VirtualIP which Services share it. */
     record RecordSharing(String vip, String sharedBy) implements ServiceStep {}
@@ -33,6 +33,6 @@ sealed interface ServiceStep {
     /** Have its status show these addresses. */
     record Show(List<String> addresses) implements ServiceStep {}
 
-    /** Tell people, as long as it is so once. */
+    /** Post an Event. A warning is repeated every half hour while it applies. */
     record Tell(boolean warning, String reason, String note) implements ServiceStep {}
 }

@@ -80,26 +80,31 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
     }
 
     /** Answers with what the API server has then. */
-    VirtualIP create(ServiceKey owner, String pool, VirtualIPSpec spec) {
+    VirtualIP create(ServiceKey owner, List<String> pools, VirtualIPSpec spec) {
         VirtualIP vip = new VirtualIP();
         vip.setMetadata(new ObjectMetaBuilder()
                 .withName(owner.vip())
-                .addToLabels(owner.labels())
-                .addToLabels(Marks.POOL, pool)
+                .withLabels(labelled(owner.labels(), pools))
                 .build());
         vip.setSpec(spec);
         return client.resource(vip).create();
     }
 
     /** The same; refused with 409 if somebody else has changed it since it was read. */
-    VirtualIP change(VirtualIP known, String pool, VirtualIPSpec spec) {
-        Map<String, String> labels = new HashMap<>(known.getMetadata().getLabels());
-        labels.put(Marks.POOL, pool);
+    VirtualIP change(VirtualIP known, List<String> pools, VirtualIPSpec spec) {
+        Map<String, String> labels = labelled(known.getMetadata().getLabels(), pools);
         VirtualIP vip = new VirtualIP();
         vip.setMetadata(
                 new ObjectMetaBuilder(known.getMetadata()).withLabels(labels).build());
         vip.setSpec(spec);
         return client.resource(vip).update();
+    }
+
+    static Map<String, String> labelled(Map<String, String> before, List<String> pools) {
+        Map<String, String> labels = new HashMap<>(before);
+        labels.put(Marks.POOL, pools.getFirst());
+        labels.compute(Marks.SECOND_POOL, (name, old) -> pools.size() > 1 ? pools.getLast() : null);
+        return labels;
     }
 
     /**

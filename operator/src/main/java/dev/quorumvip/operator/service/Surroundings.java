@@ -53,6 +53,11 @@ public record Surroundings(Map<Address, String> nodes, List<Claim> claims, Map<A
 
     private static Claim claim(VipStatus vip) {
         return new Claim(
-                vip.name(), List.of(), Facts.addresses(vip.addresses()), "", Claim.Standing.ACCEPTED, Instant.EPOCH);
+                vip.name(),
+                List.of(),
+                Facts.addresses(vip.addresses()),
+                Map.of(),
+                Claim.Standing.ACCEPTED,
+                Instant.EPOCH);
     }
 }

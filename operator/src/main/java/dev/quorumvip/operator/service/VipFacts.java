@@ -19,11 +19,17 @@ record VipFacts(
         Claim claim,
         Optional<ServiceKey> service,
         VirtualIPSpec spec,
+        long generation,
         boolean leaving,
         boolean served,
         String sharedBy) {
     String name() {
         return claim.vip();
+    }
+
+    /** The pools of its addresses, each once. */
+    List<String> pools() {
+        return addresses().stream().map(claim::pool).distinct().toList();
     }
 
     List<Address> addresses() {

@@ -34,7 +34,7 @@ class AllocationPlannerTest {
 
     private static Claim claim(String vip, String... addresses) {
         List<Address> all = Stream.of(addresses).map(Address::parse).toList();
-        return new Claim(vip, all, all, "", Claim.Standing.ACCEPTED, NOON);
+        return new Claim(vip, all, all, Map.of(), Claim.Standing.ACCEPTED, NOON);
     }
 
     /** Builds a request, by default for one IPv4 address. */
@@ -97,7 +97,7 @@ class AllocationPlannerTest {
     }
 
     private static AllocationPlanner.Plan plan(List<Pool> pools, List<Claim> claims, List<AllocationRequest> requests) {
-        return AllocationPlanner.plan(pools, claims, Map.of(), requests);
+        return AllocationPlanner.plan(pools, claims, Map.of(), Set.of(), AddressHistory.NONE, requests);
     }
 
     private static Allocation answer(List<Pool> pools, List<Claim> claims, Asking asking) {
@@ -122,7 +122,7 @@ class AllocationPlannerTest {
         List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("by-hand", "192.0.2.2", "2001:db8::1"));
 
         assertThat(answer(List.of(FOUR), claims, web()))
-                .isEqualTo(new Allocation.Given(List.of(Address.parse("192.0.2.3")), "four"));
+                .isEqualTo(new Allocation.Given(List.of(Address.parse("192.0.2.3")), List.of("four")));
     }
 
     @Test
@@ -201,7 +201,7 @@ class AllocationPlannerTest {
     }
 
     @Test
-    void allocatesAnotherAddressWhenTheOldOneLeavesThePool() {
+    void allocatesAnotherAddressWhenThePoolOfTheOldOneIsGone() {
         assertGiven(answer(List.of(FOUR), List.of(claim("web", "198.51.100.5")), web()), "192.0.2.1");
     }
 
@@ -223,9 +223,9 @@ class AllocationPlannerTest {
     @Test
     void movesTheYoungerOfTwoThatHaveTheSameAddress() {
         Address disputed = Address.parse("192.0.2.1");
-        Claim older = new Claim("older", List.of(disputed), List.of(), "four", Claim.Standing.OPEN, NOON);
+        Claim older = new Claim("older", List.of(disputed), List.of(), Map.of(), Claim.Standing.OPEN, NOON);
         Claim younger =
-                new Claim("younger", List.of(disputed), List.of(), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
+                new Claim("younger", List.of(disputed), List.of(), Map.of(), Claim.Standing.OPEN, NOON.plusSeconds(1));
         List<AllocationRequest> both = List.of(new Asking("older").done(), new Asking("younger").done());
 
         Map<String, Allocation> allocations =
@@ -234,7 +234,7 @@ class AllocationPlannerTest {
         assertGiven(Objects.requireNonNull(allocations.get("younger")), "192.0.2.2");
 
         Claim held = new Claim(
-                "younger", List.of(disputed), List.of(disputed), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
+                "younger", List.of(disputed), List.of(disputed), Map.of(), Claim.Standing.OPEN, NOON.plusSeconds(1));
         allocations = plan(List.of(FOUR), List.of(held, older), both).allocations();
         assertGiven(Objects.requireNonNull(allocations.get("older")), "192.0.2.2");
         assertGiven(Objects.requireNonNull(allocations.get("younger")), "192.0.2.1");
@@ -243,20 +243,20 @@ class AllocationPlannerTest {
     @Test
     void movesTheRefusedServiceWhileTheAgentsStateIsUnknown() {
         List<Address> disputed = List.of(Address.parse("192.0.2.1"));
-        Claim refused = new Claim("a", disputed, List.of(), "four", Claim.Standing.REFUSED, NOON);
-        Claim open = new Claim("b", disputed, List.of(), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
-        Claim accepted = new Claim("c", disputed, List.of(), "four", Claim.Standing.ACCEPTED, NOON.plusSeconds(2));
+        Claim refused = new Claim("a", disputed, List.of(), Map.of(), Claim.Standing.REFUSED, NOON);
+        Claim open = new Claim("b", disputed, List.of(), Map.of(), Claim.Standing.OPEN, NOON.plusSeconds(1));
+        Claim accepted = new Claim("c", disputed, List.of(), Map.of(), Claim.Standing.ACCEPTED, NOON.plusSeconds(2));
         List<AllocationRequest> all =
                 Stream.of("a", "b", "c").map(vip -> new Asking(vip).done()).toList();
 
         assertThat(plan(List.of(FOUR), List.of(refused, open), all.subList(0, 2))
                         .allocations()
                         .get("b"))
-                .isEqualTo(new Allocation.Given(disputed, "four"));
+                .isEqualTo(new Allocation.Given(disputed, List.of("four")));
         assertThat(plan(List.of(FOUR), List.of(refused, open, accepted), all)
                         .allocations()
                         .get("c"))
-                .isEqualTo(new Allocation.Given(disputed, "four"));
+                .isEqualTo(new Allocation.Given(disputed, List.of("four")));
     }
 
     @Test
@@ -265,7 +265,7 @@ class AllocationPlannerTest {
                 "a",
                 List.of(Address.parse("192.0.2.6")),
                 List.of(Address.parse("192.0.2.1")),
-                "four",
+                Map.of(),
                 Claim.Standing.OPEN,
                 NOON);
 
@@ -403,7 +403,7 @@ class AllocationPlannerTest {
 
         assertRefused(half, Refusal.NO_ADDRESS_LEFT, "no IPv6 address is left in the VirtualIPPool 'four'");
         assertThat(half.addresses()).extracting(Address::toString).containsExactly("192.0.2.5", "2001:db8::4");
-        assertThat(((Allocation.Refused) half).pool()).isEqualTo("four");
+        assertThat(half.pools()).startsWith("four");
     }
 
     @Test
@@ -431,7 +431,7 @@ class AllocationPlannerTest {
                         "v" + i,
                         List.of(huge.ranges().getFirst().first().plus(java.math.BigInteger.valueOf(i - 1))),
                         List.of(),
-                        "huge",
+                        Map.of(),
                         Claim.Standing.OPEN,
                         NOON))
                 .toList();
@@ -452,10 +452,11 @@ class AllocationPlannerTest {
     void skipsNodeAddressesAndReplacesOneThatTheAgentsRefuse() {
         Address first = Address.parse("192.0.2.1");
         Map<Address, String> nodes = Map.of(first, "the node 'n1'");
-        Claim refused = new Claim("web", List.of(first), List.of(), "four", Claim.Standing.REFUSED, NOON);
+        Claim refused = new Claim("web", List.of(first), List.of(), Map.of(), Claim.Standing.REFUSED, NOON);
 
         for (List<Claim> claims : List.of(List.<Claim>of(), List.of(refused))) {
-            AllocationPlanner.Plan plan = AllocationPlanner.plan(List.of(FOUR), claims, nodes, List.of(web().done()));
+            AllocationPlanner.Plan plan = AllocationPlanner.plan(
+                    List.of(FOUR), claims, nodes, Set.of(), AddressHistory.NONE, List.of(web().done()));
             assertGiven(Objects.requireNonNull(plan.allocations().get("web")), "192.0.2.2");
         }
         assertRefused(
@@ -463,6 +464,8 @@ class AllocationPlannerTest {
                                 List.of(FOUR),
                                 List.of(),
                                 nodes,
+                                Set.of(),
+                                AddressHistory.NONE,
                                 List.of(web().wishing("192.0.2.1").done()))
                         .allocations()
                         .get("web")),

@@ -3,6 +3,7 @@ package dev.quorumvip.operator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.operator.PatientClient;
+import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -45,7 +46,9 @@ class PlanRunnerTest {
                         InstantSource.system(),
                         vip -> {},
                         progress::incrementAndGet)) {
-            runner.run(new ServicePlanner.Plan(steps, Map.of()), new ServiceSnapshot(Map.of(), Map.of(), Map.of()));
+            runner.run(
+                    new ServicePlanner.Plan(steps, Map.of(), AddressHistory.NONE),
+                    new ServiceSnapshot(Map.of(), Map.of(), Map.of()));
         }
         assertThat(progress).hasValue(MANY);
     }

@@ -10,7 +10,9 @@ import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.PatientClient;
+import dev.quorumvip.operator.agents.AgentConnections;
 import dev.quorumvip.operator.events.EventPoster;
+import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -108,6 +110,8 @@ class ServiceControllerTest {
                 client,
                 new ServicePolicy(false, false, false),
                 poster,
+                () -> QuorumView.NOTHING,
+                new AgentConnections(LIMIT, Optional.empty()),
                 () -> new Surroundings(Map.of(), List.of(), Map.of()),
                 () -> List.of("10.244.0.0/24"),
                 mandate::get,
@@ -268,7 +272,7 @@ class ServiceControllerTest {
         await().atMost(LIMIT)
                 .until(() ->
                         !resource("web").get().getMetadata().getFinalizers().isEmpty());
-        awaitShown("web", "192.0.2.1");
+        await().atMost(LIMIT).until(() -> !shown("web").isEmpty());
     }
 
     @Test

@@ -2,15 +2,22 @@ package dev.quorumvip.operator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.api.InabilityStatus;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.VipState;
 import dev.quorumvip.crd.Egress;
 import dev.quorumvip.crd.HealthCheck;
 import dev.quorumvip.crd.NodeExpression;
+import dev.quorumvip.crd.NoneHealthyPolicy;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
+import dev.quorumvip.operator.Samples;
 import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.allocation.Claim;
+import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -21,9 +28,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is done for Services, from objects as the API server gives them. */
 class ServicePlannerTest {
@@ -31,12 +41,21 @@ class ServicePlannerTest {
     private static final ServiceKey WEB = new ServiceKey("default", "web");
     private static final String VIP = WEB.vip();
     private static final String OURS = "type: LoadBalancer, loadBalancerClass: quorumvip.io/vip";
+    private static final List<MemberStatus> MEMBERS = List.of(
+            Samples.member(1, Map.of("zone", "a"), false, true),
+            Samples.member(2, Map.of("zone", "dead"), false, false),
+            Samples.member(3, Map.of("zone", "drained"), true, true));
 
     private final List<VirtualIPPool> pools = new ArrayList<>(List.of(pool("main", "addresses: [192.0.2.0/29]")));
     private final List<VirtualIP> vips = new ArrayList<>();
     private ServicePolicy policy = new ServicePolicy(false, false, false);
     private Surroundings surroundings = new Surroundings(Map.of(), List.of(), Map.of());
     private EgressFacts egress = new EgressFacts(Map.of(), List.of());
+
+    private QuorumView view = Samples.confirmed(MEMBERS);
+    private Set<String> endpoints = Set.of();
+    private long nanos;
+    private final Patience patience = new Patience(() -> nanos);
 
     private static VirtualIPPool pool(String name, String spec) {
         return YAML.unmarshal(
@@ -71,7 +90,14 @@ class ServicePlannerTest {
                         vips.stream().map(Facts::of).toList(),
                         surroundings,
                         policy,
-                        egress)
+                        egress,
+                        AddressHistory.NONE,
+                        new TemplateGuard(
+                                new NodeView(
+                                        view,
+                                        service -> endpoints,
+                                        node -> Map.of("eth0", List.of("10.0.0.0/24"), "eth1", List.of())),
+                                patience))
                 .steps()
                 .getOrDefault(WEB, List.of());
     }
@@ -87,7 +113,7 @@ class ServicePlannerTest {
                         "quorumvip.io/service-name",
                         create.owner().name(),
                         Marks.POOL,
-                        create.pool())));
+                        create.pools().getFirst())));
         vip.setSpec(create.spec());
         return vip;
     }
@@ -119,7 +145,7 @@ class ServicePlannerTest {
         assertThat(steps)
                 .containsExactly(
                         new ServiceStep.Hold(),
-                        new ServiceStep.Create(WEB, "main", spec),
+                        new ServiceStep.Create(WEB, List.of("main"), spec),
                         new ServiceStep.Tell(
                                 false,
                                 "AddressAssigned",
@@ -149,8 +175,8 @@ class ServicePlannerTest {
                 Map.of(Address.parse("192.0.2.1"), new Surroundings.Conflict("02:00:00:00:00:09", stays)));
     }
 
-    private static final ServiceStep.Tell IN_USE =
-            new ServiceStep.Tell(true, "AddressConflict", "02:00:00:00:00:09 already uses 192.0.2.1");
+    private static final ServiceStep.Tell IN_USE = new ServiceStep.Tell(
+            true, "AddressConflict", "02:00:00:00:00:09 already uses 192.0.2.1. " + Advice.CONFLICT);
 
     @Test
     void warnsOfAnAddressThatAnotherMachineHasAndTakesTheNextOneWhenThatStaysSo() {
@@ -252,7 +278,7 @@ class ServicePlannerTest {
         egress = EgressFacts.of(List.of(slice("web", "IPv4")), List.of());
         assertThat(next(web(HELD, OURS, "192.0.2.1")))
                 .containsExactly(new ServiceStep.Change(
-                        VIP, "main", YAML.unmarshal("addresses: [192.0.2.1/32]", VirtualIPSpec.class)));
+                        VIP, List.of("main"), YAML.unmarshal("addresses: [192.0.2.1/32]", VirtualIPSpec.class)));
     }
 
     @Test
@@ -261,7 +287,7 @@ class ServicePlannerTest {
         surroundings = new Surroundings(
                 Map.of(),
                 List.of(new Claim(
-                        "control-plane", List.of(), List.of(first), "", Claim.Standing.ACCEPTED, Instant.EPOCH)),
+                        "control-plane", List.of(), List.of(first), Map.of(), Claim.Standing.ACCEPTED, Instant.EPOCH)),
                 Map.of());
 
         assertThat(made(next(web(HELD, OURS)).getFirst()).getSpec().addresses()).containsExactly("192.0.2.2/32");
@@ -303,6 +329,100 @@ class ServicePlannerTest {
             assertThat(change.spec().nodeSelector()).containsEntry("zone", "a");
             assertThat(change.spec().paused()).isTrue();
         });
+    }
+
+    private List<ServiceStep> later(Service service) {
+        patience.endPass();
+        nanos += Patience.SETTLED.toNanos();
+        return next(service);
+    }
+
+    private static void assertWarning(List<ServiceStep> steps, String reason, String text) {
+        assertThat(steps).singleElement().isInstanceOfSatisfying(ServiceStep.Tell.class, tell -> {
+            assertThat(tell.warning()).isTrue();
+            assertThat(tell.reason()).isEqualTo(reason);
+            assertThat(tell.note()).contains(text);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            addresses: [192.0.20.0/29]                              | 192.0.2.1 is no longer in the VirtualIPPool 'main'
+            addresses: [192.0.2.0/29], serviceNamespaces: [other]   | no longer allowed to use the VirtualIPPool 'main'
+            addresses: [192.0.2.0/29], serviceSelector: {tier: one} | no longer allowed to use the VirtualIPPool 'main'
+            """)
+    void keepsAWorkingAddressAndItsPoolAfterAnEditOfThatPool(String spec, String warning) {
+        haveVip(OURS);
+        pools.set(0, pool("main", spec));
+        pools.add(pool("wide", "addresses: [192.0.2.0/24], template: {interface: eth1}"));
+
+        assertWarning(next(web(HELD, OURS, "192.0.2.1")), "AddressKept", warning);
+    }
+
+    @Test
+    void replacesAnAddressThatNeverWorkedWhenItsPoolIsCorrected() {
+        VirtualIP vip = haveVip(OURS);
+        tell(vip, vip.getSpec().addresses(), "False");
+        pools.set(0, pool("main", "addresses: [198.51.100.0/29]"));
+
+        assertThat(((ServiceStep.Change) next(web(HELD, OURS)).getFirst())
+                        .spec()
+                        .addresses())
+                .containsExactly("198.51.100.1/32");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodeSelector: {zone: typo}                             | matches its nodeSelector
+            nodeSelector: {zone: dead}                             | matches its nodeSelector
+            nodeSelector: {zone: drained}                          | matches its nodeSelector
+            nodeExpressions: [{key: zone, operator: DoesNotExist}] | matches its nodeSelector
+            interface: eht0                                        | has the interface 'eht0'
+            interface: "bond*"                                     | has the interface 'bond*'
+            interfaceBySubnet: true                                | has an interface in the address's subnet
+            """)
+    void keepsTheFormerTemplateIfNoNodeCouldHoldTheAddress(String template, String warning) {
+        haveVip(OURS);
+        pools.set(0, pool("main", "addresses: [192.0.2.0/29], template: {" + template + "}"));
+
+        assertThat(next(web(HELD, OURS, "192.0.2.1"))).isEmpty();
+        assertWarning(later(web(HELD, OURS, "192.0.2.1")), TemplateGuard.REASON, warning);
+    }
+
+    @Test
+    void appliesATemplateToALocalServiceOnceASelectedNodeHasAnEndpoint() {
+        String local = OURS + ", externalTrafficPolicy: Local, healthCheckNodePort: 31234";
+        haveVip(local);
+        pools.set(
+                0, pool("main", "addresses: [192.0.2.0/29], template: {nodeSelector: {zone: a}, interface: \"e*?\"}"));
+        endpoints = Set.of("n4");
+        assertThat(next(web(HELD, local, "192.0.2.1"))).isEmpty();
+
+        endpoints = Set.of("n1", "n4");
+
+        assertThat(next(web(HELD, local, "192.0.2.1"))).singleElement().isInstanceOf(ServiceStep.Change.class);
+    }
+
+    @Test
+    void newHealthChecksReleaseNoAddressUntilANodeHasPassedThem() {
+        VirtualIP vip = haveVip(OURS);
+        Service web = web(HELD, OURS, "192.0.2.1");
+        pools.set(0, pool("main", "addresses: [192.0.2.0/29], template: {healthChecks: [{name: a, tcp: {port: 1}}]}"));
+        vip.setSpec(((ServiceStep.Change) next(web).getFirst()).spec());
+        assertThat(vip.getSpec().healthChecks()).hasSize(1);
+        assertThat(vip.getSpec().ifNoneHealthy()).isEqualTo(NoneHealthyPolicy.STAY);
+        vip.getMetadata().setGeneration(1L);
+        vip.getStatus().conditions().getFirst().setObservedGeneration(1L);
+
+        view = Samples.confirmed(
+                MEMBERS, Samples.told(VIP, VipState.HELD, "n1", new InabilityStatus("n1", "UNHEALTHY")));
+        assertThat(next(web)).isEmpty();
+        assertWarning(later(web), TemplateGuard.REASON, "no node passes the health checks");
+
+        view = Samples.confirmed(MEMBERS, Samples.told(VIP, VipState.HELD, "n1"));
+        assertThat(next(web)).isEmpty();
+        assertThat(((ServiceStep.Change) later(web).getFirst()).spec().ifNoneHealthy())
+                .isEqualTo(NoneHealthyPolicy.RELEASE);
     }
 
     @Test
@@ -359,10 +479,11 @@ class ServicePlannerTest {
         haveVip(OURS);
 
         assertThat(next(web(HELD, OURS + ", loadBalancerIP: 203.0.113.5", "192.0.2.1")))
-                .containsExactly(new ServiceStep.Tell(
-                        true,
-                        "AddressOutsidePools",
-                        "203.0.113.5 is not in any VirtualIPPool; the Service keeps 192.0.2.1 for now"));
+                .containsExactly(
+                        new ServiceStep.Tell(
+                                true,
+                                "AddressOutsidePools",
+                                "203.0.113.5 is not in any VirtualIPPool; the Service keeps 192.0.2.1 for now. Add the address to a pool, or correct the annotation quorumvip.io/addresses or spec.loadBalancerIP"));
     }
 
     @Test
@@ -507,7 +628,7 @@ class ServicePlannerTest {
                 .containsExactly(new ServiceStep.Tell(
                         true,
                         "AddressNotShared",
-                        "the Service 'other' already uses port 53/UDP of the shared address"));
+                        "the Service 'other' already uses port 53/UDP of the shared address. " + Advice.NOT_SHARED));
 
         String deleted = HELD + SHARED + ", deletionTimestamp: \"2026-01-01T12:00:00Z\"";
         assertThat(next(web(deleted, tcp, "192.0.2.1"), another(web, "other", udp)))
