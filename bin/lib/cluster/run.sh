@@ -2,9 +2,6 @@
 # Implements 'bin/test-cluster run', and compares its measurements with their targets. Sourced by bin/test-cluster.
 # shellcheck disable=SC2034
 
-# shellcheck source=bin/lib/cluster/rollout.sh
-source "$ROOT/bin/lib/cluster/rollout.sh"
-
 VIP=$SUBNET.5
 
 # The parts, in order.
