@@ -1,107 +1,77 @@
 package dev.quorumvip.agent.model.protocol;
 
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 
 /** The kinds of {@link Message}, and the byte that names each in a datagram. A code never changes its meaning. */
 public enum MessageType {
-    RENEW(1),
-    ACK(2),
-    REFUSAL(3),
-    NOTICE(4),
-    CLOSE(5),
-    CLOSE_REPLY(6),
-    SETTLE(7),
-    SETTLE_REPLY(8),
-    BEACON(9),
-    JOIN(10),
-    JOIN_REPLY(11),
-    RELEASED(12),
-    ABILITIES(14),
-    TIMINGS(13),
-    CONFLICT(15),
-    ASK_LEVEL(16),
-    LEVEL_REPLY(17),
-    STRAYS(18),
-    PROOFS(19),
-    DOWNTIMES(22),
-    SEGMENTS(23),
-    SETTLE_NOTICE(24),
-    STOPPING(25),
-    STOPPING_REPLY(26),
-    PROBE(27),
-    PROBE_REPLY(28),
-    UNREACHABLE(29),
-    FINDINGS(31),
-    CLIENTS(30),
-    HELLO(32),
-    PREPARE(33),
-    PROMISE(34),
-    ACCEPT(35),
-    ACCEPTED(36),
-    REJECTED(37),
-    CHOSEN(38),
-    RECOVERY_ASK(48),
-    RECOVERY_ANSWER(49),
-    REPLACED(50),
-    REPLACED_NOTED(51),
-    ASK_STATE(56),
-    STATE_REPLY(57);
+    RENEW(1, Message.Renew.class),
+    ACK(2, Message.Ack.class),
+    REFUSAL(3, Message.Refusal.class),
+    NOTICE(4, Message.Notice.class),
+    CLOSE(5, Message.Close.class),
+    CLOSE_REPLY(6, Message.CloseReply.class),
+    SETTLE(7, Message.Settle.class),
+    SETTLE_REPLY(8, Message.SettleReply.class),
+    BEACON(9, Message.Beacon.class),
+    JOIN(10, Message.Join.class),
+    JOIN_REPLY(11, Message.JoinReply.class),
+    RELEASED(12, Message.Released.class),
+    ABILITIES(14, Message.Abilities.class),
+    TIMINGS(13, Message.Timings.class),
+    CONFLICT(15, Message.Conflict.class),
+    ASK_LEVEL(16, Message.AskLevel.class),
+    LEVEL_REPLY(17, Message.LevelReply.class),
+    STRAYS(18, Message.Strays.class),
+    PROOFS(19, Message.Proofs.class),
+    DOWNTIMES(22, Message.Downtimes.class),
+    SEGMENTS(23, Message.Segments.class),
+    SETTLE_NOTICE(24, Message.SettleNotice.class),
+    STOPPING(25, Message.Stopping.class),
+    STOPPING_REPLY(26, Message.StoppingReply.class),
+    PROBE(27, Message.Probe.class),
+    PROBE_REPLY(28, Message.ProbeReply.class),
+    UNREACHABLE(29, Message.Unreachable.class),
+    FINDINGS(31, Message.Findings.class),
+    CLIENTS(30, Message.AboutClients.class),
+    HELLO(32, Message.Founding.Hello.class),
+    PREPARE(33, Message.Founding.Prepare.class),
+    PROMISE(34, Message.Founding.Promise.class),
+    ACCEPT(35, Message.Founding.Accept.class),
+    ACCEPTED(36, Message.Founding.Accepted.class),
+    REJECTED(37, Message.Founding.Rejected.class),
+    CHOSEN(38, Message.Founding.Chosen.class),
+    RECOVERY_ASK(48, Message.Recovery.Ask.class),
+    RECOVERY_ANSWER(49, Message.Recovery.Answer.class),
+    REPLACED(50, Message.Recovery.Replaced.class),
+    REPLACED_NOTED(51, Message.Recovery.Noted.class),
+    ASK_STATE(56, Message.AskState.class),
+    STATE_REPLY(57, Message.StateReply.class);
 
     private static final MessageType[] ALL = values();
 
+    private static final Map<Class<?>, MessageType> BY_CLASS = new HashMap<>();
+
+    static {
+        for (MessageType type : ALL) {
+            BY_CLASS.put(type.recordClass, type);
+        }
+    }
+
     private final int code;
+    private final Class<? extends Message> recordClass;
     private final String label = name().toLowerCase(Locale.ROOT);
 
-    MessageType(int code) {
+    MessageType(int code, Class<? extends Message> recordClass) {
         this.code = code;
+        this.recordClass = recordClass;
     }
 
     /** Which kind {@code message} is. */
     public static MessageType of(Message message) {
-        return switch (message) {
-            case Message.Renew m -> RENEW;
-            case Message.Ack m -> ACK;
-            case Message.Refusal m -> REFUSAL;
-            case Message.Notice m -> NOTICE;
-            case Message.Close m -> CLOSE;
-            case Message.CloseReply m -> CLOSE_REPLY;
-            case Message.Settle m -> SETTLE;
-            case Message.SettleReply m -> SETTLE_REPLY;
-            case Message.Beacon m -> BEACON;
-            case Message.Join m -> JOIN;
-            case Message.JoinReply m -> JOIN_REPLY;
-            case Message.Released m -> RELEASED;
-            case Message.Abilities m -> ABILITIES;
-            case Message.Timings m -> TIMINGS;
-            case Message.Downtimes m -> DOWNTIMES;
-            case Message.Conflict m -> CONFLICT;
-            case Message.AskLevel m -> ASK_LEVEL;
-            case Message.LevelReply m -> LEVEL_REPLY;
-            case Message.Strays m -> STRAYS;
-            case Message.Segments m -> SEGMENTS;
-            case Message.Proofs m -> PROOFS;
-            case Message.SettleNotice m -> SETTLE_NOTICE;
-            case Message.Stopping m -> STOPPING;
-            case Message.StoppingReply m -> STOPPING_REPLY;
-            case Message.Probe m -> PROBE;
-            case Message.ProbeReply m -> PROBE_REPLY;
-            case Message.Unreachable m -> UNREACHABLE;
-            case Message.Findings m -> FINDINGS;
-            case Message.AboutClients m -> CLIENTS;
-            case Message.Founding.Hello m -> HELLO;
-            case Message.Founding.Prepare m -> PREPARE;
-            case Message.Founding.Promise m -> PROMISE;
-            case Message.Founding.Accept m -> ACCEPT;
-            case Message.Founding.Accepted m -> ACCEPTED;
-            case Message.Founding.Rejected m -> REJECTED;
-            case Message.Founding.Chosen m -> CHOSEN;
-            case Message.Recovery.Ask m -> RECOVERY_ASK;
-            case Message.Recovery.Answer m -> RECOVERY_ANSWER;
-            case Message.Recovery.Replaced m -> REPLACED;
-            case Message.Recovery.Noted m -> REPLACED_NOTED;
-            case Message.AskState m -> ASK_STATE;
-            case Message.StateReply m -> STATE_REPLY;
-        };
+        return Objects.requireNonNull(BY_CLASS.get(message.getClass()), "a message without a type");
     }
 
     static MessageType ofCode(int code, int offset) throws PacketFormatException {
