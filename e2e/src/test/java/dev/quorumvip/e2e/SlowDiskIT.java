@@ -9,14 +9,15 @@ import dev.quorumvip.e2e.net.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster with the default lease, whose disks are slow from the first start. An election is longer than its timeout. */
+/** The disks are slow from the first start. A founding ballot and an election take longer than their usual timeouts. */
 @Tag("thorough")
 class SlowDiskIT extends ClusterFixture {
-    private static final Duration SYNC = Duration.ofMillis(300);
+    private Optional<SlowDisks> disks = Optional.empty();
 
     @BeforeAll
     static void needsACompiler() {
@@ -27,8 +28,8 @@ class SlowDiskIT extends ClusterFixture {
 
     @Override
     void form() throws Exception {
-        cluster.useDefaultLease();
-        SlowDisks.install(cluster, cluster.directory()).delayBy(SYNC);
+        disks = Optional.of(SlowDisks.install(cluster, cluster.directory()));
+        disks.orElseThrow().delayBy(Duration.ofMillis(200));
         super.form();
     }
 
@@ -37,6 +38,7 @@ class SlowDiskIT extends ClusterFixture {
         Node leader = cluster.awaitPresent("a leader", cluster::leader);
         List<Node> others = allBut(leader);
 
+        disks.orElseThrow().delayBy(Duration.ofMillis(700));
         cluster.agent(leader).kill();
 
         cluster.awaitTrue("a change is committed", () -> {

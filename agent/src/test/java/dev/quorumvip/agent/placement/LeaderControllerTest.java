@@ -13,11 +13,13 @@ import static dev.quorumvip.agent.testkit.Sample.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -55,6 +57,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A leads the voters A, B and C, of which each has a session; C holds the VIP web. */
 class LeaderControllerTest {
@@ -497,6 +501,28 @@ class LeaderControllerTest {
         assertThat(settled()).isFalse();
         settleReply(B, V3, true);
         assertThat(settled()).isTrue();
+    }
+
+    /** No lease is renewed from the notice until the change is committed. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "300, false"})
+    void anOnlyVoterRetiresItsSetInAdvanceOnlyWithFastDisks(int syncMillis, boolean retires) {
+        log.slowDisk(Duration.ofMillis(syncMillis));
+        log.append(new Command.RaiseLevel(FeatureLevel.THIRD));
+        for (NodeId node : List.of(B, C)) {
+            VoterSet now = log.state().voters().orElseThrow();
+            log.append(new Command.ChangeVoters(
+                    ReconfigurationEpoch.NONE, now.version(), now.without(node).members()));
+            log.append(new Command.Settled(now.version().next()));
+        }
+        assertThat(log.state().voters().orElseThrow().members()).containsOnlyKeys(A);
+        log.commitAtOnce();
+
+        keepAliveFor(LIVE.multipliedBy(2), A, B, C);
+
+        assertThat(log.takeProposed().stream().flatMap(List::stream))
+                .hasAtLeastOneElementOfType(Command.ChangeVoters.class);
+        assertThat(!outbox.take(Message.SettleNotice.class).isEmpty()).isEqualTo(retires);
     }
 
     @Test

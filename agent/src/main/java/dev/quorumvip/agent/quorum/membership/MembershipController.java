@@ -193,12 +193,19 @@ public final class MembershipController {
     /**
      * Retires a single-voter set and notifies the Raft group, before a second voter is added. Only the sole voter knows when the
      * leases under its set end. The other two of three nodes can then complete the change without it.
+     *
+     * <p>No lease is renewed until the change is committed, which takes three syncs. So slow disks skip this step.
      */
     private CompletableFuture<Void> announceSettling(Command.ChangeVoters change) {
         ClusterState state = consensus.applied().state();
         var raft = new TreeMap<>(consensus.raftMembers());
         raft.remove(self);
-        if (state.voters().orElseThrow().members().size() > 1 || raft.size() < 2 || !movesVotes(state)) {
+        Duration halfALease = liveSpan.dividedBy(4);
+        boolean leasesWouldExpire = consensus.slowestSync().multipliedBy(3).compareTo(halfALease) > 0;
+        if (state.voters().orElseThrow().members().size() > 1
+                || raft.size() < 2
+                || !movesVotes(state)
+                || leasesWouldExpire) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> sent = new CompletableFuture<>();
