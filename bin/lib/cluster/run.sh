@@ -5,7 +5,7 @@
 VIP=$SUBNET.5
 
 # The parts, in order.
-PARTS=(migration faults upgrades rollout traffic routed drain manifest release control-plane)
+PARTS=(migration faults upgrades rollout traffic routed rebuilt drain manifest release control-plane)
 
 # The targets, in milliseconds. A run fails only above LONGEST_OUTAGE, because the nodes, the client and the control plane share one
 # host, which may pause. The summary shows which targets were met.
@@ -64,7 +64,7 @@ run_parts() {
         need_probe
     fi
     trap cluster_down_at_exit EXIT
-    if is_wanted migration faults upgrades rollout traffic routed; then
+    if is_wanted migration faults upgrades rollout traffic routed rebuilt; then
         cluster_up
         if is_wanted migration; then
             serve_elsewhere
@@ -91,6 +91,9 @@ run_parts() {
         fi
         if is_wanted routed; then
             show_routed_service
+        fi
+        if is_wanted rebuilt; then
+            reinstall_and_rebuild
         fi
         cluster_down
     fi
