@@ -61,7 +61,7 @@ class KernelFaultSimulationTest {
         "GATES_ARE_NOT_REHEARSED, GATES, FAILS, 1, 2, is not survived",
         "ADDRESSES_ARE_NOT_REHEARSED, ADDRESSES, FAILS, 1, 2, is not survived",
         "FRAMES_ARE_NOT_REHEARSED, FRAMES, FAILS, 1, 2, is not survived",
-        "SENDING_WAITS, FRAMES, TOO_SLOW, 1, 1, is not survived",
+        "SENDING_WAITS, FRAMES, HANGS, 1, 1, costs the cluster a vote",
         "FAMILIES_FAIL_TOGETHER, GATES, FAILS, 0, 0, four was interrupted"
     })
     void theFormerRulesAreFoundOut(

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>A client reaches each VIP that a machine without a fault could serve, and the VIPs no longer move.
  *   <li>A VIP has not been interrupted unless a fault concerned it.
+ *   <li>After a single fault that leaves the kernel's locks alone, the cluster still survives a failure.
  *   <li>If a status says that the cluster survives N failures, and names no obstacle for a machine that would be left, a client
  *       reaches the VIP after each such set of N machines has failed.
  * </ul>
@@ -186,6 +187,9 @@ final class KernelTrial {
                 if (VIPS.keySet().stream().anyMatch(family -> isPromised(family, failed))) {
                     promised.add(failed);
                 }
+            }
+            if (promised.isEmpty() && faults.size() == 1 && !faults.getFirst().stalls()) {
+                violations.add("one fault costs the cluster a vote");
             }
             victims.forEach(victim -> cluster.machine(victim).kill());
         }
