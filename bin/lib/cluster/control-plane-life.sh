@@ -37,7 +37,7 @@ step_subnet() {
     done
     logged subnet on_node "$first" quorumvip vip set second 198.51.100.5/24 --select quorumvip.io/control-plane=true
     wait_until 120 "the VIP is on eth1" second_is_on_eth1
-    holder=$(second_is_on_eth1)
+    holder=$(second_is_on_eth1 '')
     in_hub ip link set "second-$holder" down
     wait_until 30 "the VIP has left the link that is down" second_is_on_eth1 "$holder"
     logged subnet on_node "$first" quorumvip vip delete second
@@ -58,7 +58,7 @@ second_is_on_eth1() {
 
 # Only the holder's API server refuses anonymous requests. Its etcd then hangs.
 step_anonymous() {
-    local holder server etcd began
+    local holder etcd began
     holder=$(first_machine)
     on_node "$holder" cp "$MANIFESTS/kube-apiserver.yaml" /root/
     edit_manifest "$holder" kube-apiserver.yaml 's/^\( *\)- kube-apiserver$/&\n\1- --anonymous-auth=false/'
@@ -183,6 +183,7 @@ was_silent_briefly() {
 }
 
 # The machines get a new sa.key one at a time, and the first one restarts its Pod at once. The API servers accept both keys.
+# A machine that joined later would get the former key from kubeadm. To include workers, run the steps 'form install rotate'.
 step_rotate() {
     local machine began cluster former
     need_program openssl openssl
