@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs.Outcome;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -84,6 +86,40 @@ class RecoveryIT extends ClusterFixture {
 
     @Test
     @Order(2)
+    @Tag("thorough")
+    void aMemberThatCannotHearARunningClusterDoesNotReplaceIt() {
+        awaitTrue("three vote", () -> haveSettled(3));
+        Node deaf = spare();
+        String id = clusterId(deaf);
+
+        assertThat(nft(
+                                deaf,
+                                "add table inet wall; add chain inet wall in { type filter hook input priority 0; };"
+                                        + " add rule inet wall in udp dport " + StartOptions.CLUSTER_PORT + " drop")
+                        .succeeded())
+                .isTrue();
+        expectRefusal(deaf, "accept TCP connections");
+        assertThat(nft(deaf, "delete table inet wall").succeeded()).isTrue();
+
+        deaf.namespace().ip("address", "delete", deaf.address() + "/24", "dev", Node.INTERFACE);
+        expectRefusal(deaf, "quorumvip members readdress");
+        deaf.namespace().ip("address", "add", deaf.address() + "/24", "dev", Node.INTERFACE);
+
+        awaitAllReady();
+        assertThat(clusterId(deaf)).isEqualTo(id);
+    }
+
+    private void expectRefusal(Node node, String reason) {
+        awaitAsserted(() -> assertThat(cluster.cli(node, "status").output())
+                .contains(reason)
+                .doesNotContain("quorumvip recover"));
+        Outcome refused = cluster.cli(node, "recover", "--yes");
+        assertThat(refused.output()).contains(reason);
+        assertThat(refused.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    @Order(3)
     void aSurvivorRecoversAndTheOthersHoldNothingUntilTheyRejoin() throws Exception {
         awaitTrue("three vote", () -> haveSettled(3));
         Node survivor = voters().getFirst();

@@ -51,6 +51,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     private @Nullable ControlPlane plane;
     private @Nullable SimulatedPeer peer;
     private int peerRequests;
+    private CompletableFuture<Void> lastSave = CompletableFuture.completedFuture(null);
 
     SimulatedNode(AdministeredCluster cluster, SimulatedMachine machine) {
         super(cluster.world, machine);
@@ -205,12 +206,14 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     }
 
     private void save(SavedDefinitions definitions) {
-        disk.write(() -> contents.copy = Optional.of(definitions), () -> {});
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        lastSave = written;
+        disk.write(() -> contents.copy = Optional.of(definitions), () -> written.complete(null));
     }
 
     @Override
     public CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership) {
-        return CompletableFuture.completedFuture(cluster.definitionsOn(machine));
+        return lastSave.thenApply(saved -> cluster.definitionsOn(machine));
     }
 
     @Override

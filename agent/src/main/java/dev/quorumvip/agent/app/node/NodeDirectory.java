@@ -144,8 +144,8 @@ final class NodeDirectory implements NodeStart.Directory {
                             + data.lastAddress().or(data::birthplace).orElseThrow()
                             + ", but this agent is configured for "
                             + config.bindCluster()
-                            + ": the directory was copied, or this machine's address has changed. In that case, run "
-                            + "'quorumvip members readdress' instead of the following",
+                            + ": the directory was copied, or this machine's address has changed. For a new address, "
+                            + "run 'quorumvip members readdress'. For a copy, reset it as follows",
                     data.path());
         }
         if (data.knows(here)) {
