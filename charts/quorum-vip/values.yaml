@@ -74,6 +74,8 @@ operator:
   # The number of agents that found the cluster. Must be odd. The other agents join afterwards. If there are not enough
   # nodes, the operator uses the largest possible odd number.
   founders: 3
+  # Whether anyone who may annotate the read-only VirtualIP of a control plane's static Pods can move that address.
+  moveControlPlane: false
   # Set to true if the Pod network needs a virtual IP to start. Each replica then needs its own node, so set replicas to
   # 1 in a single-node cluster.
   hostNetwork: false

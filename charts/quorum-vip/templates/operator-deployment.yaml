@@ -130,6 +130,10 @@ spec:
               value: {{ .Values.operator.founders | quote }}
             - name: QUORUMVIP_OPERATOR_ZONE_LABEL
               value: {{ .Values.agent.zoneLabel | quote }}
+            {{- if .Values.operator.moveControlPlane }}
+            - name: QUORUMVIP_OPERATOR_MOVE_CONTROL_PLANE
+              value: "true"
+            {{- end }}
             - name: QUORUMVIP_OPERATOR_AGENT_HTTP_PORT
               value: {{ .Values.agent.restPort | quote }}
             - name: QUORUMVIP_OPERATOR_LOG_FORMAT

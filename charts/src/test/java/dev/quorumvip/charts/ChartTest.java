@@ -222,6 +222,19 @@ class ChartTest {
     }
 
     @Test
+    void aControlPlanesCopyMovesItsAddressOnlyIfAValueAllowsIt() {
+        for (boolean allowed : new boolean[] {false, true}) {
+            Rendered rendered = allowed ? Chart.render("operator.moveControlPlane=true") : Chart.render();
+            PodSpec operator =
+                    rendered.only(Deployment.class).getSpec().getTemplate().getSpec();
+            assertThat(operator.getContainers().getFirst().getEnv())
+                    .filteredOn(variable -> variable.getName().equals("QUORUMVIP_OPERATOR_MOVE_CONTROL_PLANE")
+                            && variable.getValue().equals("true"))
+                    .hasSize(allowed ? 1 : 0);
+        }
+    }
+
+    @Test
     void agentsAndOperatorGoByTheSameZoneLabel() {
         Rendered rendered = Chart.render("agent.zoneLabel=example.org/room");
         PodSpec operator =

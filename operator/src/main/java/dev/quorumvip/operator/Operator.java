@@ -91,6 +91,13 @@ public final class Operator implements Callable<Integer> {
     private String zoneLabel = "topology.kubernetes.io/zone";
 
     @Option(
+            names = "--move-control-plane",
+            arity = "1",
+            description = "let the annotation quorumvip.io/move-to on a control plane's read-only VirtualIP move its "
+                    + "address; default: ${DEFAULT-VALUE}")
+    private boolean moveControlPlane;
+
+    @Option(
             names = "--leader-election",
             arity = "1",
             description = "use leader election, which is required for more than one replica; default: ${DEFAULT-VALUE}")
@@ -259,6 +266,7 @@ public final class Operator implements Callable<Integer> {
                 agentHttpPort,
                 founders,
                 zoneLabel,
+                moveControlPlane,
                 leaderElection,
                 httpPort,
                 tls,

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param agentRestPort where agents serve REST whose Pod does not say
  * @param founders how many agents found the cluster, if there are as many
  * @param zoneLabel the label of nodes over whose values founders are spread
+ * @param moveControlPlane whether the annotation of a control plane's read-only VirtualIP moves its VIP
  * @param leaderElection whether it shares the work with other replicas; without, it acts at once
  * @param httpPort where it serves probes and metrics
  * @param tls its certificate, key and the CA's; empty for agents without TLS
@@ -34,6 +35,7 @@ record OperatorSettings(
         int agentRestPort,
         int founders,
         String zoneLabel,
+        boolean moveControlPlane,
         boolean leaderElection,
         int httpPort,
         Optional<TlsFiles> tls,

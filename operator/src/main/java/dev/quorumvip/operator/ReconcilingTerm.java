@@ -124,7 +124,8 @@ final class ReconcilingTerm implements Term {
         poster = new EventPoster(
                 client, settings.identity(), () -> vips().known(), name -> vips().virtualIp(name), nanos, wall);
         reconciler = new VirtualIPReconciler(watch, agents, poster, nanos, wall, metrics);
-        mirror = new VirtualIPMirror(client, watch, agents, reconciler, poster, nanos, wall);
+        mirror = new VirtualIPMirror(
+                client, watch, agents, reconciler, poster, settings.moveControlPlane(), nanos, wall);
         labeller = new StaticPodLabeller(client, pods, nodes, nanos);
         services = new ServiceController(
                 client,

@@ -67,6 +67,7 @@ class ClusterControllerTest {
                     9900,
                     3,
                     ZONE,
+                    false,
                     true,
                     0,
                     Optional.empty(),

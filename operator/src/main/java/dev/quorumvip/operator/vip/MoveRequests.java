@@ -28,6 +28,21 @@ record MoveRequests(EventPoster poster, InstantSource wall) {
         }
     }
 
+    /** Removes the annotation of a control plane's mirror, if there is one, and says why it has no effect. */
+    void refuse(VirtualIP mirror, KubernetesClient client) {
+        String to = mirror.getMetadata().getAnnotations().get(ANNOTATION);
+        if (to != null && removeAnnotation(mirror, to, client)) {
+            String name = mirror.getMetadata().getName();
+            tell(
+                    name,
+                    to,
+                    true,
+                    "MoveRefused",
+                    "this VirtualIP is a read-only copy. Run 'quorumvip vip move " + name + " --to " + to
+                            + "' on a control-plane machine, or set the chart's operator.moveControlPlane to true");
+        }
+    }
+
     /** Returns false if the annotation was already gone, because {@code vip} may be outdated. */
     private static boolean removeAnnotation(VirtualIP vip, String to, KubernetesClient client) {
         AtomicBoolean there = new AtomicBoolean();

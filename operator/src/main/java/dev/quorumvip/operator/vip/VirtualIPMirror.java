@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Shows a control plane's VIP as a VirtualIP. The agents' definition is the original: a mirror that is deleted is created again,
- * and one that is edited is restored. A mirror has no finalizer, so it never delays an uninstallation.
+ * and one that is edited is restored. Its annotation moves the VIP only if a setting allows it. A mirror has no finalizer, so it never delays an uninstallation.
  */
 public final class VirtualIPMirror extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(VirtualIPMirror.class);
@@ -35,16 +35,21 @@ public final class VirtualIPMirror extends Loop {
     private final AgentSwitchboard agents;
     private final VirtualIPReconciler cache;
     private final MoveRequests moves;
+    private final boolean mayMove;
     private final InstantSource wall;
     private String trouble = "";
 
-    /** @param cache has the VirtualIPs */
+    /**
+     * @param cache has the VirtualIPs
+     * @param mayMove whether a mirror's annotation moves its VIP
+     */
     public VirtualIPMirror(
             KubernetesClient client,
             QuorumWatch watch,
             AgentSwitchboard agents,
             VirtualIPReconciler cache,
             EventPoster poster,
+            boolean mayMove,
             LongSupplier nanos,
             InstantSource wall) {
         super("virtualip-mirror", nanos);
@@ -53,6 +58,7 @@ public final class VirtualIPMirror extends Loop {
         this.agents = agents;
         this.cache = cache;
         this.moves = new MoveRequests(poster, wall);
+        this.mayMove = mayMove;
         this.wall = wall;
     }
 
@@ -111,7 +117,11 @@ public final class VirtualIPMirror extends Loop {
         if (!status.equals(mirror.getStatus())) {
             VirtualIPReconciler.applyStatus(client, mirror, status);
         }
-        watch.source().map(agents::to).ifPresent(agent -> moves.carryOut(mirror, agent, client));
+        if (mayMove) {
+            watch.source().map(agents::to).ifPresent(agent -> moves.carryOut(mirror, agent, client));
+        } else {
+            moves.refuse(mirror, client);
+        }
     }
 
     /** A conflict only means that the cache is behind. */

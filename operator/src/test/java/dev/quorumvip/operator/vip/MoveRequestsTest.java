@@ -60,6 +60,15 @@ class MoveRequestsTest {
     }
 
     @Test
+    void aRefusedRequestIsNotCarriedOutOnceMovesAreAllowed() {
+        moves.refuse(asked, client);
+        assertThat(annotations()).isEqualTo(Map.of("other", "stays"));
+
+        carryOut();
+        assertThat(agents.asked).isEmpty();
+    }
+
+    @Test
     void movesNothingWhileTheAnnotationCannotBeRemoved() {
         server.expect()
                 .patch()
