@@ -32,6 +32,7 @@ final class SimulatedDisk implements Journal {
         Optional<Membership> membership = Optional.empty();
         Optional<RecoveryRecord> recovery = Optional.empty();
         Optional<NodeId> former = Optional.empty();
+        Optional<Instruction> instruction = Optional.empty();
         Optional<SavedDefinitions> copy = Optional.empty();
         Optional<SimulatedPeer.Stored> log = Optional.empty();
     }
@@ -88,7 +89,7 @@ final class SimulatedDisk implements Journal {
 
     @Override
     public void instruction(Instruction instruction, Runnable then) {
-        throw new AssertionError("founded long ago");
+        write(() -> contents.instruction = Optional.of(instruction), then);
     }
 
     @Override

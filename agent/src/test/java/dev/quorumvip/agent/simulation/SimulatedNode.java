@@ -180,7 +180,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
 
     @Override
     public Optional<Instruction> instruction() {
-        return Optional.empty();
+        return contents.instruction;
     }
 
     @Override
