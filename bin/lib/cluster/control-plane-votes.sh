@@ -1,0 +1,105 @@
+# shellcheck shell=bash
+# The steps of the part 'control-plane' that are about who votes. Sourced by bin/test-cluster.
+
+# Needs a control plane of one machine. Cluster API's order: the old machine's agent never stops in an orderly way.
+step_replace_single() {
+    local cluster old new=cp7 member
+    cluster=$(cluster_id) old=$(first_machine)
+    [[ $(running_machines cp) == "$old" ]] || die "the control plane has more than one machine"
+    say "$new replaces $old, whose power is cut"
+    start_node "$new"
+    join_by_the_guide "$new"
+    wait_until 180 "the API server on $new is ready" api_answers "$(address_of "$new")"
+    logged drain kube drain "$old" --ignore-daemonsets --delete-emptydir-data --timeout=120s
+    member=$(stacked_etcdctl "$new" member list | awk -F ', ' -v name="$old" '$3 == name { print $1 }')
+    wait_until 60 "the etcd member of $old is removed" stacked_etcdctl "$new" member remove "$member"
+    wait_until 60 "the VIP has left $old" held_elsewhere "$old"
+    wait_until 30 "the vote has followed the VIP" has_only_vote "$new"
+    kill_node "$old"
+    sleep 2
+    wait_until 60 "the API server answers at the VIP" api_answers "$VIP"
+    kube delete node "$old" > /dev/null
+    wait_until 90 "the member $old is removed" is_no_member "$old"
+    await_control_plane
+    is_still_cluster "$cluster"
+}
+
+# stacked_etcdctl MACHINE ARG…
+stacked_etcdctl() {
+    local pki=/etc/kubernetes/pki/etcd
+    on_node "$1" etcdctl --endpoints https://127.0.0.1:2379 --cacert "$pki/ca.crt" --cert "$pki/server.crt" --key "$pki/server.key" "${@:2}"
+}
+
+has_only_vote() {
+    [[ $(voters "$1") == "$1" ]] && status '.failureTolerance.changing == false' "$1"
+}
+
+# Switches all machines off, and forms a new cluster: two control-plane machines, and one with their etcd and the witness.
+step_witness() {
+    local machines etcd=n9 holder command
+    mapfile -t machines < <(running_machines)
+    kill_node "${machines[@]}"
+    start_node cp8 cp9 "$etcd"
+    init_with_external_etcd cp8 "$etcd"
+    join_by_the_guide cp9
+    say "$etcd joins as a witness"
+    command=$(on_node cp8 quorumvip members add)
+    install_service "$etcd"
+    logged witness on_node "$etcd" bash -c "$command"
+    wait_until 60 "the cluster survives a failure" survives_a_failure
+    logged witness on_node "$etcd" quorumvip status
+    # Long enough for the static Pods to remove a member that has no Node.
+    sleep "$OBSERVATION"
+    [[ $(voters | xargs) == "cp8 cp9 $etcd" ]] || die "the voters are $(voters | xargs)"
+    for _ in 1 2; do
+        wait_until 60 "one machine holds the VIP" one_holder
+        say "the power of $holder fails"
+        kill_node "$holder"
+        wait_until 30 "the API server answers at the VIP" api_answers "$VIP"
+        start_node "$holder"
+        wait_until 180 "the API server on $holder is ready" api_answers "$(address_of "$holder")"
+        wait_until 120 "the cluster survives a failure" survives_a_failure
+    done
+}
+
+survives_a_failure() {
+    status '.failureTolerance | .failures == 1 and (.changing | not)'
+}
+
+# init_with_external_etcd MACHINE ETCD-MACHINE
+init_with_external_etcd() {
+    local url
+    url=http://$(address_of "$2"):2379
+    on_node "$2" bash -c "setsid etcd --data-dir /var/lib/external-etcd --listen-client-urls $url --advertise-client-urls $url \
+        > /var/log/etcd.log 2>&1 < /dev/null &"
+    wait_until 60 "etcd answers" on_node "$1" etcdctl --endpoints "$url" endpoint health
+    on_node "$1" tee /root/kubeadm.yaml > /dev/null << CONFIG
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: $(on_node "$1" kubeadm version --output short)
+controlPlaneEndpoint: $VIP:6443
+etcd: {external: {endpoints: ["$url"]}}
+CONFIG
+    as_printed "$1" 'kubeadm init' '/^kubeadm/d'
+    # Without the wrapper, whose --kubernetes-version does not go with --config. Debian's etcd is older than kubeadm wants.
+    logged "$1" on_node "$1" /opt/kubernetes/kubeadm init --config /root/kubeadm.yaml --upload-certs --skip-phases addon \
+        --ignore-preflight-errors ExternalEtcdVersion
+    take_credentials "$1"
+    await_nodes "$1"
+}
+
+# install_service MACHINE: stands in for the package and for systemd, as far as 'quorumvip join' needs them.
+install_service() {
+    on_node "$1" mkdir -p /run/systemd/system
+    on_node "$1" tee -a /etc/passwd > /dev/null <<< 'quorumvip:x:65532:65532::/var/lib/quorumvip:/usr/sbin/nologin'
+    on_node "$1" tee /usr/local/sbin/systemctl > /dev/null << 'SYSTEMCTL'
+#!/usr/bin/env bash
+[[ $* == 'restart quorumvip' ]] || exit 0
+setsid quorumvip start --config /etc/quorumvip/quorumvip.yaml >> /var/log/quorumvip.log 2>&1 < /dev/null &
+for _ in {1..300}; do
+    ! (: < /dev/tcp/127.0.0.1/9900) 2> /dev/null || exit 0
+    sleep 0.2
+done
+exit 1
+SYSTEMCTL
+}
