@@ -465,10 +465,19 @@
     <!-- All tests, whatever their tags. -->
     <profile>
       <id>thorough</id>
+      <modules>
+        <module>bench</module>
+      </modules>
       <properties>
         <it.groups>any() | none()</it.groups>
         <it.excludedGroups>none</it.excludedGroups>
       </properties>
+    </profile>
+    <profile>
+      <id>bench</id>
+      <modules>
+        <module>bench</module>
+      </modules>
     </profile>
   </profiles>
 </project>

@@ -273,11 +273,12 @@ need_network_tools() {
     fi
 }
 
-# Runs a main class of the e2e module. E2E_JAVA_OPTIONS overrides the default JVM options.
+# Runs a main class of the module e2e or bench. E2E_JAVA_OPTIONS overrides the default JVM options.
 E2E_JAVA_OPTIONS=()
 run_e2e() {
     local main=$1
     shift
     "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        ${E2E_JAVA_OPTIONS[@]+"${E2E_JAVA_OPTIONS[@]}"} -Dquorumvip.home="$ROOT" -cp "$ROOT/e2e/target/classes:$ROOT/e2e/target/lib/*" "$main" "$@"
+        ${E2E_JAVA_OPTIONS[@]+"${E2E_JAVA_OPTIONS[@]}"} -Dquorumvip.home="$ROOT" \
+        -cp "$ROOT/bench/target/classes:$ROOT/e2e/target/classes:$ROOT/e2e/target/lib/*" "$main" "$@"
 }

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.agent.Fleet;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.bench.scale.Fleet;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.bench.calm.DatagramLoss;
+import dev.quorumvip.e2e.fault.DatagramLoss;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.bench.scale.Fleet;
+import dev.quorumvip.e2e.agent.Fleet;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.FleetLog;

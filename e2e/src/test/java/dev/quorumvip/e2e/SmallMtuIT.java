@@ -2,7 +2,7 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.bench.scale.Fleet;
+import dev.quorumvip.e2e.agent.Fleet;
 import dev.quorumvip.e2e.net.Node;
 import java.util.List;
 import java.util.stream.IntStream;

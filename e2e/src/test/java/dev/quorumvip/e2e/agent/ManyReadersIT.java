@@ -2,7 +2,6 @@ package dev.quorumvip.e2e.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.bench.scale.Fleet;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.net.InetAddress;

@@ -1,5 +1,0 @@
-/** Measures how long clients wait on open connections after a VIP has moved. */
-@NullMarked
-package dev.quorumvip.e2e.bench.connections;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The benchmarks of {@code bin/bench}. Each has its own package and main class. */
-@NullMarked
-package dev.quorumvip.e2e.bench;
-
-import org.jspecify.annotations.NullMarked;
