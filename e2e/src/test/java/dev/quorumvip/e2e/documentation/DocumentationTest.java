@@ -178,7 +178,7 @@ class DocumentationTest {
             })
     void everyClassIsWhereThePageSays(String page) throws IOException {
         List<String> classes = new ArrayList<>();
-        for (String module : List.of("agent", "agent-api", "crds", "operator", "kube-testing", "e2e")) {
+        for (String module : List.of("agent", "agent-api", "crds", "operator", "kube-testing", "e2e", "bench")) {
             try (Stream<Path> files = Files.walk(CHECKOUT.resolve(module).resolve("src"))) {
                 files.map(Path::toString)
                         .filter(file -> file.endsWith(".java"))
