@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,7 +60,9 @@ class RecoveryByRestIT extends ClusterFixture {
         }
         assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
 
-        lost.forEach(node -> instruct(node, "join", List.of(survivor)));
+        instruct(lost.getFirst(), "join", List.of(survivor));
+        Outcome rejoined = cluster.cli(lost.getLast(), "recover", "--rejoin");
+        assertThat(rejoined.succeeded()).as(rejoined.output()).isTrue();
         awaitAllReady();
         awaitTrue("three vote again", () -> haveSettled(3));
     }

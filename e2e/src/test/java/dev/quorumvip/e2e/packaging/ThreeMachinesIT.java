@@ -260,6 +260,25 @@ class ThreeMachinesIT {
     }
 
     @Test
+    @Order(5)
+    void aMachineCanHaveAnotherAddressAndATypingErrorChangesNothing() throws Exception {
+        Machine machine = machine(2);
+        String address = TestNetwork.SUBNET + "32";
+        String process = "systemctl show --property MainPID quorumvip";
+        awaitVoters();
+        String before = machine.run(process);
+
+        assertThat(machine.attempt("quorumvip members readdress " + address).output())
+                .contains("is not an address of this machine");
+        assertThat(machine.run(process)).isEqualTo(before);
+
+        machine.node().namespace().ip("address", "add", address + "/24", "dev", Node.INTERFACE);
+        assertThat(typed(machine, "quorumvip members readdress " + address))
+                .contains("This machine is in the cluster at " + address);
+        awaitQuorum(machine);
+    }
+
+    @Test
     @Order(6)
     void aPackageThatIsRemovedLeavesNoAddressBehind() throws Exception {
         Machine machine = machine(3);
