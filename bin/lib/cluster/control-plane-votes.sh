@@ -1,6 +1,44 @@
 # shellcheck shell=bash
 # The steps of the part 'control-plane' that are about who votes. Sourced by bin/test-cluster.
 
+# Seconds. The operator and the agents act on a label within two.
+LABEL_OBSERVATION=10
+
+# Needs the workers and the operator.
+step_labels() {
+    local workers worker
+    mapfile -t workers < <(running_nodes)
+    say "the workers' Nodes get the control plane's label"
+    kube label node "${workers[0]}" quorumvip.io/control-plane=false > /dev/null
+    kube label node "${workers[@]:1}" quorumvip.io/control-plane=true quorumvip.io/witness=true > /dev/null
+    sleep "$LABEL_OBSERVATION"
+    no_worker_is_labelled > /dev/null || die "a worker's member has a label that allows a vote"
+    say "two workers vote, as after 0.4.0 copied that label"
+    kube -n "$RELEASE_NAMESPACE" scale deployment quorum-vip-operator --replicas 0 > /dev/null
+    kube -n "$RELEASE_NAMESPACE" wait --for=delete pod -l app.kubernetes.io/component=operator --timeout=120s > /dev/null
+    for worker in "${workers[@]:0:2}"; do
+        label_member "$worker" '{"quorumvip.io/node": "true", "quorumvip.io/control-plane": "true"}'
+    done
+    wait_until 60 "five members vote" status '[.members[] | select(.role == "voter")] | length == 5'
+    kube -n "$RELEASE_NAMESPACE" scale deployment quorum-vip-operator --replicas 2 > /dev/null
+    wait_until 180 "the operator has corrected the workers" no_worker_is_labelled
+    await_control_plane
+    kube label node "${workers[@]}" quorumvip.io/control-plane- quorumvip.io/witness- > /dev/null
+}
+
+no_worker_is_labelled() {
+    status 'all(.members[] | select(.name | startswith("n")) | .labels; has("quorumvip.io/control-plane") or has("quorumvip.io/witness") | not)'
+}
+
+# label_member NAME JSON
+label_member() {
+    local machine tls
+    machine=$(first_machine)
+    tls=/proc/$(init_of "$machine")/root/run/quorumvip-control-plane/tls
+    logged labels ip netns exec "$CLIENT" curl --silent --show-error --fail --insecure --max-time 10 --cert "$tls/tls.crt" \
+        --key "$tls/tls.key" --request PUT --json "{\"labels\": $2}" "https://$(address_of "$machine"):9900/v1/members/$1/labels"
+}
+
 # Needs a control plane of one machine. Cluster API's order: the old machine's agent never stops in an orderly way.
 step_replace_single() {
     local cluster old new=cp7 member
