@@ -5,7 +5,7 @@
 CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
 
 # The steps, in order. Each is a function step_NAME, and keeps no state outside the cluster.
-CONTROL_PLANE_STEPS=(form doctor subnet keepalived upgrade anonymous restarts data-loss install power-cut shutdown slips replace rotate recover reset replace-single witness)
+CONTROL_PLANE_STEPS=(form doctor subnet keepalived upgrade anonymous restarts data-loss install labels power-cut shutdown slips replace rotate recover reset replace-single witness)
 
 WORKERS=(n1 n2 n3)
 
