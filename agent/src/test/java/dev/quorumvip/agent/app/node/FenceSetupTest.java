@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,27 +38,35 @@ class FenceSetupTest {
     @Test
     void fallsBackWhileLoIsDown() throws Exception {
         net.ipNear("link set lo down");
-        assertFallsBack("the interface lo is up");
+        assertFallsBack("ip link set lo up");
         net.ipNear("link set lo up");
-        assertFencesIpv4();
+        assertFences("192.0.2.10");
     }
 
     @ParameterizedTest
-    @CsvSource({"arp, input", "ip, prerouting", "ip6, prerouting"})
+    @CsvSource({"arp, input", "ip, prerouting"})
     void fallsBackWhereCommandsHaveNoEffect(String family, String hook) throws Exception {
-        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
-        String filter = "table %s other { chain first { type filter hook %s priority -999; policy drop; }; }";
-        net.ipNear("netns exec " + net.near() + " nft -- " + filter.formatted(family, hook));
-        assertFallsBack("no filter drops");
+        dropAll(family, hook);
+        assertFallsBack("packets on the interface lo are dropped");
     }
 
     @Test
-    void fallsBackWithoutIpv6OnLoOnlyIfTheMachineUsesIpv6() throws Exception {
+    void fencesBothFamiliesWithoutIpv6OnLo() throws Exception {
         net.inNear(() -> Files.writeString(Path.of("/proc/sys/net/ipv6/conf/lo/disable_ipv6"), "1"));
-        net.ipNear("address add fe80::1/64 dev eth0 nodad");
-        assertFencesIpv4();
         net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
-        assertFallsBack("net.ipv6.conf.lo.disable_ipv6");
+        assertFences("192.0.2.10", "2001:db8::10");
+    }
+
+    @Test
+    void fencesBothFamiliesWhereIpv6OnLoIsFiltered() throws Exception {
+        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
+        dropAll("ip6", "prerouting");
+        assertFences("192.0.2.10", "2001:db8::10");
+    }
+
+    private void dropAll(String family, String hook) {
+        String filter = "table %s other { chain first { type filter hook %s priority -999; policy drop; }; }";
+        net.ipNear("netns exec " + net.near() + " nft -- " + filter.formatted(family, hook));
     }
 
     private void assertFallsBack(String advice) throws Exception {
@@ -77,10 +86,10 @@ class FenceSetupTest {
                 .hasMessageContaining(advice);
     }
 
-    private void assertFencesIpv4() throws Exception {
+    private void assertFences(String... addresses) throws Exception {
         try (Fence fence = arm("auto")) {
             assertThat(fence.layers()).allMatch(FenceLayer::armed);
-            List<InetAddress> vip = List.of(InetAddress.ofLiteral("192.0.2.10"));
+            List<InetAddress> vip = Stream.of(addresses).map(InetAddress::ofLiteral).toList();
             assertThat(fence.gates().guard(vip)).isTrue();
             fence.gates().remove(vip);
         }
