@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.node;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +89,8 @@ class FenceSetupTest {
     private void assertFences(String... addresses) throws Exception {
         try (Fence fence = arm("auto")) {
             assertThat(fence.layers()).allMatch(FenceLayer::armed);
-            List<InetAddress> vip = Stream.of(addresses).map(InetAddress::ofLiteral).toList();
+            List<InetAddress> vip =
+                    Stream.of(addresses).map(InetAddress::ofLiteral).toList();
             assertThat(fence.gates().guard(vip)).isTrue();
             fence.gates().remove(vip);
         }
