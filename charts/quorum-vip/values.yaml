@@ -6,6 +6,7 @@ fullnameOverride: ""
 image:
   repository: ghcr.io/quorum-vip/quorum-vip
   # An empty tag means the chart's appVersion. A digest (sha256:…) takes precedence over the tag.
+  # With a digest, also set the tag to the image's version. Otherwise, nodes do not set aside the data of an earlier cluster.
   tag: ""
   digest: ""
   pullPolicy: IfNotPresent

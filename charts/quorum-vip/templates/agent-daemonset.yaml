@@ -70,8 +70,9 @@ spec:
         - name: data-directory
           image: {{ include "quorum-vip.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          {{- if regexMatch "^v?0\\.[1-4]\\." (toString .Values.image.tag) }}
-          # Images before 0.5.0 can only change the owner.
+          {{- $tag := toString (default "" .Values.image.tag) }}
+          {{- if and (or $tag .Values.image.digest) (not (regexMatch "^v?(0\\.([5-9]|[1-9][0-9]+)|[1-9][0-9]*\\.[0-9]+)\\.[0-9]+" $tag)) }}
+          # The image may be older than 0.5.0, and those can only change the owner.
           command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
           {{- else }}
           command: [/opt/quorumvip/bin/quorumvip-operator, prepare-data, --data-dir, /var/lib/quorumvip, --namespace, {{ .Release.Namespace | quote }}]

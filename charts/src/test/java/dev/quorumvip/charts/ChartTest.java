@@ -103,13 +103,23 @@ class ChartTest {
     }
 
     @Test
-    void anImageOfAnEarlierReleaseGetsACommandThatItHas() {
-        PodSpec pod = Chart.render("image.tag=0.4.0")
+    void anImageThatMayBeOfAnEarlierReleaseGetsACommandThatItHas() {
+        String digest = "image.digest=sha256:" + "0".repeat(64);
+        assertThat(initCommand("image.tag=0.4.0")).startsWith("/usr/bin/chown");
+        assertThat(initCommand("image.tag=mirrored")).startsWith("/usr/bin/chown");
+        assertThat(initCommand(digest)).startsWith("/usr/bin/chown");
+        assertThat(initCommand(digest, "image.tag=0.5.0")).contains("prepare-data");
+        assertThat(initCommand("image.tag=v0.10.1")).contains("prepare-data");
+        assertThat(initCommand("image.tag=1.0.0-rc.1")).contains("prepare-data");
+    }
+
+    private static List<String> initCommand(String... values) {
+        PodSpec pod = Chart.render(values)
                 .only(DaemonSet.class)
                 .getSpec()
                 .getTemplate()
                 .getSpec();
-        assertThat(pod.getInitContainers().getFirst().getCommand()).startsWith("/usr/bin/chown");
+        return pod.getInitContainers().getFirst().getCommand();
     }
 
     @Test
