@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What a command is about to write for the agent's service.
  *
- * @param command the words by which a second run recognizes an interrupted one
+ * @param command the command line, which a second run compares with that of an interrupted run
  * @param config the whole text of the configuration file
  * @param secret the content of {@code cluster.secret}; empty if the secret file stays as it is
  * @param certificate empty unless the machine becomes the witness of a control plane

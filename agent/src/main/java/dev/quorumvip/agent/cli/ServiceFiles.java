@@ -75,7 +75,7 @@ record ServiceFiles(Path directory, String user) {
     void begin(ServiceChange change) throws IOException {
         Files.createDirectories(directory);
         WholeFile.sync(directory.resolveSibling("."));
-        // After an interruption, the files may no longer be the user's own.
+        // An interrupted run may already have replaced the files, so keep the copies that it made.
         boolean again = Files.exists(marker());
         for (Path file : replacedBy(change)) {
             if (Files.exists(file) && !(again && Files.exists(copyOf(file)))) {

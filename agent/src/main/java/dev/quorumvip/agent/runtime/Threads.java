@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.runtime;
 
+import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -54,6 +55,20 @@ public final class Threads {
     /** Like {@link #task}, for a platform thread. An executor replaces such a thread after a failure. */
     public static Thread.Builder.OfPlatform worker(String name) {
         return Thread.ofPlatform().daemon().name(name).uncaughtExceptionHandler(Threads::taskFailed);
+    }
+
+    /** An unstarted virtual thread that runs {@code task} after each {@code interval}, until it is interrupted. */
+    public static Thread periodic(String name, Duration interval, Runnable task) {
+        return task(name).unstarted(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(interval);
+                    attempt(task);
+                }
+            } catch (InterruptedException e) {
+                // Closed.
+            }
+        });
     }
 
     /** One thread for delayed and periodic tasks. The JDK's own would hide an exception, and never run that task again. */

@@ -19,7 +19,7 @@ final class SecretWatch implements AutoCloseable {
 
     private final ClusterSecret first;
     private final Consumer<ClusterSecret> changed;
-    private final Thread thread = Threads.task("secret-file").unstarted(this::watch);
+    private final Thread thread = Threads.periodic("secret-file", POLL, this::look);
     private ClusterSecret known;
 
     /** @param changed is given each new secret, on this watch's thread */
@@ -31,17 +31,6 @@ final class SecretWatch implements AutoCloseable {
 
     void start() {
         thread.start();
-    }
-
-    private void watch() {
-        try {
-            while (true) {
-                Thread.sleep(POLL);
-                Threads.attempt(this::look);
-            }
-        } catch (InterruptedException e) {
-            // Closed.
-        }
     }
 
     private void look() {

@@ -25,7 +25,7 @@ public final class StaticPodWatch implements AutoCloseable {
 
     private final Path file;
     private final FindingBoard findings;
-    private final Thread thread = Threads.task(KEY).unstarted(this::watch);
+    private final Thread thread = Threads.periodic(KEY, POLL, this::look);
     private @Nullable FileTime touched;
     private int silent;
     private int failing;
@@ -37,17 +37,6 @@ public final class StaticPodWatch implements AutoCloseable {
 
     void start() {
         thread.start();
-    }
-
-    private void watch() {
-        try {
-            while (true) {
-                Thread.sleep(POLL);
-                Threads.attempt(this::look);
-            }
-        } catch (InterruptedException e) {
-            // Closed.
-        }
     }
 
     /** Reads the container's report once. */
