@@ -21,15 +21,17 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.StandInReach.Call;
+import dev.quorumvip.agent.StandInReach.Method;
 import dev.quorumvip.agent.app.node.Agent;
 import dev.quorumvip.agent.elect.ElectLifecycle;
+import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
-import dev.quorumvip.agent.serving.local.LocalHolder;
+import dev.quorumvip.agent.serving.local.StandInHolder;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +45,7 @@ import java.util.stream.Stream;
 
 /**
  * The direction of dependencies: groups use only earlier groups, each library has one adapter, and the core does no I/O
- * and reads no clock.
+ * and reads no clock. Also the limits of the stand-in's thread.
  */
 @AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = ArchitectureTest.WithoutTests.class)
 class ArchitectureTest {
@@ -143,6 +145,54 @@ class ArchitectureTest {
         "..agent.serving.fence..",
         "..agent.serving.holder..",
     };
+
+    /**
+     * The classes and methods of {@code serving} that the stand-in uses behind {@link StandInHolder}. Add one only if it makes no
+     * call about addresses, links, routes or frames, and if it is correct while the loop is blocked in such a call.
+     */
+    private static final Set<String> BEHIND_STAND_IN_HOLDER = Set.of(
+            "LocalHolder",
+            "HolderParts",
+            "HeldVip",
+            "DefinitionRules.of",
+            "LeaseLog",
+            "CpuStarvation",
+            "Rehearsal.servesNone",
+            // The fence's deadline and gates.
+            "Fence",
+            "FencePlan",
+            "AddressKeeper.extendGates",
+            "HolderListener.fenceFailed",
+            "Gates.extend",
+            "Gates.haveBegun",
+            "Gates.shut",
+            "KernelFence.coverageIsCurrent",
+            "KernelFence.extend",
+            "KernelFence.isArmed",
+            "KernelFence.shut",
+            "NoKernelFence",
+            // The release of a VIP that is not bound yet.
+            "AddressKeeper.abandon",
+            "Binder.abandon",
+            "Binder.shutWhileAdding",
+            "Binder.names",
+            "Binding.grant",
+            "Binding.what",
+            "BindingTable.of",
+            "UnfinishedCalls",
+            "Advertiser.afterWithdrawal",
+            "Advertisers.afterWithdrawal",
+            "Advertisers.inTurn",
+            "ProviderAdvertiser.afterWithdrawal");
+
+    /** Methods that the stand-in's code calls, but whose own calls are not checked. */
+    private static final Set<String> NOT_CHECKED_FOR_THE_STAND_IN = Set.of(
+            // Assembly gives the stand-in only votes, and only once the node is a member.
+            "ClusterBootstrap.received",
+            "LifecycleMachine.beforeVotersAreKnown",
+            "ClusterMember.receivedAboutClients",
+            // Removes the addresses and ends the process, on any thread.
+            "FaultHandler.fault");
 
     private static final Set<String> CATCHES_ALL =
             Set.of(Throwable.class.getName(), Exception.class.getName(), RuntimeException.class.getName());
@@ -262,15 +312,24 @@ class ArchitectureTest {
             .should()
             .accessTargetWhere(DescribedPredicate.describe("creates a thread", ArchitectureTest::createsThread));
 
-    /** The stand-in enters the agent's state through these two classes, which decide what it must leave to the loop. */
     @ArchTest
-    static final ArchRule onlyMemberAndHolderKnowOfTheStandIn = noClasses()
-            .that()
-            .doNotBelongToAnyOf(AgentLoop.class, ClusterMember.class, LocalHolder.class)
-            .should()
-            .callMethod(AgentLoop.class, "waited")
-            .orShould()
-            .callMethod(AgentLoop.class, "unlessWaiting", Runnable.class);
+    static final ArchRule onlyStandInDutiesAskWhichThreadRuns =
+            noClasses().that().doNotHaveSimpleName("StandInDuties").should().callMethod(AgentLoop.class, "waited");
+
+    /** A failure prints the chain of calls that leads from a {@code LeaseWork} to the forbidden method. */
+    @ArchTest
+    static void theStandInServesOnlyThroughStandInHolderAndOpensNoSession(JavaClasses classes) {
+        List<Call> calls = new StandInReach(classes).calls(ArchitectureTest::isNotCheckedForTheStandIn);
+
+        assertThat(calls)
+                .as("the search finds the stand-in's work")
+                .extracting(call -> call.target().shortName())
+                .contains("VoterTable.renew", "VoterTable.close", "KernelFence.extend", "ReleaseProposer.tell");
+        assertThat(calls)
+                .as("what the stand-in must leave to the loop")
+                .filteredOn(call -> !standInMay(call) && (call.caller() == null || standInMay(call.caller())))
+                .isEmpty();
+    }
 
     @ArchTest
     static final ArchRule theCoreDoesNoInputOrOutput = noClasses()
@@ -487,6 +546,35 @@ class ArchitectureTest {
         public boolean includes(Location location) {
             return !location.contains(TESTS);
         }
+    }
+
+    /** The search ends at the adapters, and leaves out the implementation that {@code StandInDuties} chooses for the loop. */
+    private static boolean isNotCheckedForTheStandIn(Call call) {
+        Method target = call.target();
+        return Stream.of("linux", "raft", "storage", "net", "app.warmup", "elect")
+                        .anyMatch(target::isIn)
+                || NOT_CHECKED_FOR_THE_STAND_IN.contains(target.shortName())
+                || (call.isFrom("LeaseDuties") && target.className().equals("ClusterMember$LoopDuties"));
+    }
+
+    private static boolean standInMay(Call call) {
+        Method target = call.target();
+        if (!target.isIn("serving")) {
+            boolean opensSession = target.owner().equals(Command.OpenSession.class.getName())
+                    && target.name().equals("<init>");
+            boolean runsLoopDuties =
+                    call.isFrom("StandInDuties") && target.className().equals("LeaseDuties");
+            return !opensSession && !runsLoopDuties;
+        }
+        if (call.caller() != null && call.caller().target().isIn("serving")) {
+            return target.name().startsWith("lambda$")
+                    || BEHIND_STAND_IN_HOLDER.contains(target.className())
+                    || BEHIND_STAND_IN_HOLDER.contains(target.shortName());
+        }
+        return target.className().equals("HolderParts")
+                || (Set.of("StandInHolder", "LocalHolder").contains(target.className())
+                        && Stream.of(StandInHolder.class.getMethods())
+                                .anyMatch(method -> method.getName().equals(target.name())));
     }
 
     private static String[] packagesOf(List<String> groups) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single thread that owns the agent's state. All other threads submit tasks to it.
+ * The thread that owns the agent's state. All other threads submit tasks to it.
  *
  * <p>The queue is bounded. When it is full, {@link #offer} drops the task, which suits datagrams that will be resent, and
  * {@link #ask} fails immediately, which suits user requests. A {@link Signal} and a {@link #deliver}ed outcome are never lost.
@@ -344,15 +344,6 @@ public final class AgentLoop implements AutoCloseable {
     /** How long the loop's thread has been blocked in a kernel call. Empty unless the current task runs during such a call. */
     public Optional<Duration> waited() {
         return waited;
-    }
-
-    /** Runs {@code work} now or, if another task is blocked in a kernel call, after that task has finished. */
-    public void unlessWaiting(Runnable work) {
-        if (waited.isPresent()) {
-            deliver(work);
-        } else {
-            work.run();
-        }
     }
 
     private void runWithOutcomes(@Nullable Runnable work) {

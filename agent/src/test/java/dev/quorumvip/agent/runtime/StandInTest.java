@@ -49,7 +49,7 @@ class StandInTest {
         loop.offer((LeaseWork) () -> done.add("vote"));
         assertThat(done.take()).isEqualTo("vote");
         loop.deliver((LeaseWork) () -> {
-            loop.unlessWaiting(() -> done.add("postponed"));
+            loop.deliver(() -> done.add("postponed"));
             done.add("promise written");
         });
         assertThat(done.take()).isEqualTo("promise written");

@@ -78,8 +78,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         this.connectionsLoop = new AgentLoop("never started", machine::clock, e -> {
             throw new AssertionError(e);
         });
-        this.replica =
-                world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
+        this.replica = world.raft.join(self, work -> machine.run(this, work), this::replicaMoved);
     }
 
     void begin(VoterSet known) {
@@ -289,6 +288,15 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         }
         if (loop.waited().isEmpty()) {
             loop.turnWhileWaiting(waited);
+        }
+    }
+
+    /** The stand-in runs the simulated Raft threads' work too, but the agent hears of it only on the loop. */
+    private void replicaMoved() {
+        if (loop.waited().isPresent()) {
+            loop.deliver(this::consensusMoved);
+        } else {
+            consensusMoved();
         }
     }
 

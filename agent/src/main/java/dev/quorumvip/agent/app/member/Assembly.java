@@ -132,12 +132,14 @@ public final class Assembly {
 
     /** Queues a datagram. Renewals and acks have priority, and voting never waits for the kernel. Thread-safe. */
     public void received(NodeId sender, ClusterAddress from, Message message) {
-        Runnable work = () -> receiver.received(sender, from, message);
+        boolean taken;
         // Until this node has a cluster, priority work could run before the lifecycle has started.
-        boolean votes = message.isVoting() && member != null;
-        boolean taken = (votes && message.keepsLease())
-                ? loop.offerUrgent(work::run)
-                : loop.offer(votes ? (LeaseWork) work::run : work);
+        if (message.isVoting() && member != null) {
+            LeaseWork vote = () -> receiver.received(sender, from, message);
+            taken = message.keepsLease() ? loop.offerUrgent(vote) : loop.offer(vote);
+        } else {
+            taken = loop.offer(() -> receiver.received(sender, from, message));
+        }
         if (!taken) {
             host.metrics().eventDropped();
         }

@@ -77,14 +77,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     /** How long a stopping agent waits for its releases to commit. */
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
-    /** With slow disks it waits for so many syncs more, because a leadership transfer may be under way. */
+    /** With slow disks it also waits for this many syncs, because a leadership transfer may be under way. */
     private static final int HAND_BACK_SYNCS = 6;
-
-    /**
-     * A machine on which one kernel call takes longer than this is considered broken. It still votes, but lets its own lease
-     * expire.
-     */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
 
@@ -96,6 +90,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final LeaderController leader;
     private final MemberMessenger messenger;
     private final LocalHolder holder;
+    private final StandInDuties standIn;
     private final JoinHandler joins;
     private final Departure departure;
     private final DefinitionsFeed definitions;
@@ -129,7 +124,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.timing().leaseDuration(),
                 parts.fence().plan().promise(),
                 this);
-        this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
+        this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), calm -> duties().renew(calm));
         this.heartbeats = new Alarm(parts.loop(), (LeaseWork) this::paceHeartbeats);
         Duration lease = parts.timing().leaseDuration();
         this.peers = new NodeTable(lease);
@@ -158,6 +153,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         this.messenger = new MemberMessenger(
                 clusterId, parts, session, leader, this::level, message -> received(self, parts.address(), message));
         this.holder = new LocalHolder(parts, session, messenger, this::level, owner);
+        this.standIn = new StandInDuties(parts.loop(), lease, session, leader, holder, new LoopDuties());
 
         this.definitions = new DefinitionsFeed(
                 self,
@@ -306,7 +302,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             case Message.ProbeReply reply -> ports.ifPresent(watch -> watch.answered(sender, reply));
             case Message.Unreachable report ->
                 peers.heard(sender, report, parts.loop().now());
-            case Message.AboutClients about -> holder.connections().received(sender, from, about.body());
+            case Message.AboutClients about -> receivedAboutClients(sender, from, about);
             case Message.AskLevel ask -> {
                 messenger.askedForLevel(sender);
                 levelTold(from, ask);
@@ -317,6 +313,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             }
             case Message.Beacon beacon -> session.learn(beacon.voters());
         }
+    }
+
+    private void receivedAboutClients(NodeId sender, ClusterAddress from, Message.AboutClients about) {
+        holder.connections().received(sender, from, about.body());
     }
 
     /** Registers a listener for the views that the leader sends while this node has no replica. Thread-safe. */
@@ -428,11 +428,11 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         return holder.advertised(grant);
     }
 
-    // Callbacks from the session.
+    // Callbacks from the session. The stand-in runs them too.
 
     @Override
     public SessionClient.NodeReport report(long round) {
-        return holder.report(round, level());
+        return duties().report(round, level());
     }
 
     @Override
@@ -451,17 +451,17 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
 
     @Override
     public void sessionChanged() {
-        parts.loop().unlessWaiting(holder::sessionChanged);
+        duties().sessionChanged();
     }
 
     @Override
     public void bringInLine() {
-        holder.bringInLine();
+        duties().bringInLine();
     }
 
     @Override
     public void confirmed(Duration roundTrip, Duration marginLeft) {
-        holder.confirmed(roundTrip, marginLeft);
+        duties().confirmed(roundTrip, marginLeft);
     }
 
     @Override
@@ -483,40 +483,54 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
 
     @Override
     public void removedFromCluster() {
-        parts.loop().unlessWaiting(() -> {
+        duties().removedFromCluster();
+    }
+
+    private LeaseDuties duties() {
+        return standIn.ofCurrentThread();
+    }
+
+    /** Runs only on the event loop, so it may use the whole holder. */
+    private final class LoopDuties implements LeaseDuties {
+        @Override
+        public void renew(boolean calm) {
+            session.tick(calm && level().covers(MAJORITY_RENEWALS) ? messenger.knownLeader() : Optional.empty());
+            holder.observeLease();
+            if (session.cutOff()) {
+                leader.cutOff();
+            }
+            if (!session.leftVotersOut()) {
+                observeVoters();
+            }
+            holder.updateHooks();
+            holder.bindings().tick();
+        }
+
+        @Override
+        public SessionClient.NodeReport report(long round, FeatureLevel level) {
+            return holder.report(round, level);
+        }
+
+        @Override
+        public void confirmed(Duration roundTrip, Duration marginLeft) {
+            holder.confirmed(roundTrip, marginLeft);
+            holder.watchDeadline();
+        }
+
+        @Override
+        public void bringInLine() {
+            holder.bringInLine();
+        }
+
+        @Override
+        public void sessionChanged() {
+            holder.sessionChanged();
+        }
+
+        @Override
+        public void removedFromCluster() {
             holder.keeper().letGoAll("this node was removed from the cluster");
             owner.removed();
-        });
-    }
-
-    private void renew(boolean calm) {
-        Optional<Duration> waited = parts.loop().waited();
-        if (waited.isPresent()) {
-            renewWhileWaiting(waited.get());
-            return;
-        }
-        session.tick(calm && level().covers(MAJORITY_RENEWALS) ? messenger.knownLeader() : Optional.empty());
-        holder.observeLease();
-        if (session.cutOff()) {
-            leader.cutOff();
-        }
-        if (!session.leftVotersOut()) {
-            observeVoters();
-        }
-        holder.updateHooks();
-        holder.bindings().tick();
-    }
-
-    /**
-     * Renews the lease while the loop is blocked in a kernel call. Opens no session, because that would end the session that the
-     * blocked task is acting on.
-     */
-    private void renewWhileWaiting(Duration waited) {
-        if (waited.compareTo(LONGEST_WAIT) < 0) {
-            session.renew();
-        }
-        if (waited.compareTo(parts.timing().leaseDuration()) >= 0) {
-            leader.stalled();
         }
     }
 

@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
  * The holder role of this member. Binds and advertises the VIPs assigned to its session while the lease is valid, and releases
  * those that it cannot or may not hold.
  */
-public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Advertiser.Listener {
+public final class LocalHolder implements StandInHolder, HolderListener, SegmentMonitor.Owner, Advertiser.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LocalHolder.class);
 
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
@@ -213,14 +213,23 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
 
     /** This node's state, for a renewal. */
     public SessionClient.NodeReport report(long round, FeatureLevel level) {
-        if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {
+        if (level.covers(FeatureLevel.THIRD)) {
             segment.watchReach(parts.address().ip());
         }
+        return report(round, level, false);
+    }
+
+    @Override
+    public SessionClient.NodeReport reportAfter(Duration waited, long round, FeatureLevel level) {
+        return report(round, level, stalled(waited));
+    }
+
+    private SessionClient.NodeReport report(long round, FeatureLevel level, boolean stalled) {
         return new SessionClient.NodeReport(
                 usable
                         && !stopping
                         && !lateRounds.lasting()
-                        && !stalled()
+                        && !stalled
                         && !rehearsal.servesNone()
                         && parts.fence().gates().isArmed(),
                 owner.raftIncarnation(),
@@ -228,14 +237,11 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     }
 
     /** Whether a kernel call has been blocked for so long that new VIPs should go to other nodes. */
-    private boolean stalled() {
-        return parts.loop()
-                .waited()
-                .filter(waited -> waited.compareTo(parts.fence().plan().bindWindow()) >= 0)
-                .isPresent();
+    private boolean stalled(Duration waited) {
+        return waited.compareTo(parts.fence().plan().bindWindow()) >= 0;
     }
 
-    /** Sends the held VIPs and all reports again, because a voter may have missed some. */
+    @Override
     public void listAgain() {
         holdings.listAgain();
         messenger.reporter().repeat();
@@ -334,10 +340,6 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
 
     @Override
     public void bringInLine() {
-        if (parts.loop().waited().isPresent()) {
-            keepServing();
-            return;
-        }
         List<AssignedVip> revoked = session.book().revoked();
         if (!revoked.isEmpty()) {
             downtimes.revoked(revoked);
@@ -364,22 +366,21 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         announce();
     }
 
-    /**
-     * Runs while another task of this class is blocked in a kernel call. Served VIPs stay served, even if revoked. VIPs that are
-     * not bound yet are released, provided that the kernel fence can block their addresses whenever they appear.
-     */
-    private void keepServing() {
+    @Override
+    public void keepServing(Duration waited) {
         retry.within(Duration.ZERO);
         SessionLease lease = session.lease();
         if (lease == null) {
             return;
         }
         keeper.extendGates(lease);
-        if (stalled() && parts.fence().gap().isEmpty()) {
+        if (stalled(waited) && parts.fence().gap().isEmpty()) {
             for (AssignedVip vip : session.wanted()) {
                 if (!isPaused(vip) && keeper.abandon(vip.grant())) {
-                    cannotHold(vip, TransitionReason.BIND_FAILED);
-                    parts.loop().unlessWaiting(keeper::forgetAbandoned);
+                    logCannotHold(vip, TransitionReason.BIND_FAILED);
+                    parts.loop().deliver(rehearsal::soon);
+                    giveBack(vip, TransitionReason.BIND_FAILED);
+                    parts.loop().deliver(keeper::forgetAbandoned);
                 }
             }
         }
@@ -398,6 +399,7 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         }
     }
 
+    @Override
     public void confirmed(Duration roundTrip, Duration marginLeft) {
         lateRounds.confirmed(roundTrip, parts.loop().now());
 
@@ -405,9 +407,6 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
             parts.fence().gates().coverageIsCurrent();
         }
         leaseLog.confirmed(roundTrip, marginLeft, stopping);
-        if (parts.loop().waited().isEmpty()) {
-            watchDeadline();
-        }
     }
 
     @Override
@@ -492,15 +491,19 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
 
     @Override
     public void cannotHold(AssignedVip vip, TransitionReason reason) {
+        logCannotHold(vip, reason);
+        if (reason == TransitionReason.BIND_FAILED) {
+            rehearsal.soon();
+        }
+        giveBack(vip, reason);
+    }
+
+    private static void logCannotHold(AssignedVip vip, TransitionReason reason) {
         LOG.atWarn()
                 .addKeyValue("vip", vip.vip())
                 .addKeyValue("grant", vip.grant())
                 .addKeyValue("reason", reason)
                 .log("this node cannot hold the VIP: releasing it");
-        if (reason == TransitionReason.BIND_FAILED) {
-            parts.loop().unlessWaiting(rehearsal::soon);
-        }
-        giveBack(vip, reason);
     }
 
     @Override
