@@ -134,7 +134,7 @@ enum Mishap {
         return this == LEADER_HOLDER_KILL || this == LEADER_HOLDER_LINK_DOWN;
     }
 
-    /** How long it is looked at what mending does to the clients. */
+    /** How long to watch the clients after the fault is repaired. */
     Duration mendingLookedAt() {
         return switch (this) {
             case LINK_DOWN, PARTITION, CUT_OFF, LEADER_HOLDER_LINK_DOWN, FIREWALL_BUSY_LINK_DOWN ->

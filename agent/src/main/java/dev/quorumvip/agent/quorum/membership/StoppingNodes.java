@@ -61,7 +61,7 @@ final class StoppingNodes {
                 .collect(Collectors.toSet());
     }
 
-    /** All of them if one waits for its vote to be moved, and none otherwise: an ordinary restart changes no voters. */
+    /** All stopping nodes, if any is waiting to hand over its vote. Otherwise empty, so an ordinary restart changes no voters. */
     Set<NodeId> ifOneWaits(long now) {
         Set<NodeId> all = all();
         boolean oneWaits = reports.values().stream()
