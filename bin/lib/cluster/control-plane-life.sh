@@ -1,9 +1,6 @@
 # shellcheck shell=bash
 # The steps of the part 'control-plane' in which an administrator changes a running cluster. Sourced by bin/test-cluster.
 
-# In milliseconds: the longest time without an answer while the address passes between keepalived and quorum-vip.
-PROMISED_MIGRATION=2000
-
 MANIFESTS=/etc/kubernetes/manifests
 
 step_doctor() {
@@ -74,6 +71,22 @@ step_anonymous() {
     await_control_plane
 }
 
+# The package is installed for its command, and purged. The machine has no libpcap, which only the package's agent would need.
+step_purge() {
+    local machine member
+    machine=$(first_machine) member=$(status .node.id)
+    logged purge "$ROOT/bin/package" --format deb --output "$RUN/package"
+    # The link stands in for the package.
+    on_node "$machine" mv /opt/quorumvip /opt/quorumvip.link
+    on_node "$machine" tee /tmp/quorumvip.deb < "$(echo "$RUN"/package/*.deb)" > /dev/null
+    logged purge on_node "$machine" dpkg --force-depends --install /tmp/quorumvip.deb
+    logged purge on_node "$machine" /usr/bin/quorumvip status
+    logged purge on_node "$machine" dpkg --purge quorumvip
+    on_node "$machine" mv -T /opt/quorumvip.link /opt/quorumvip
+    restart_static_pod "$machine"
+    [[ $(status .node.id) == "$member" ]] || die "$machine has lost its data"
+}
+
 # edit_manifest MACHINE FILE SED-COMMAND: the kubelet would also read the temporary file of 'sed -i'.
 edit_manifest() {
     on_node "$1" cp "$MANIFESTS/$2" /root/edited.yaml
@@ -89,96 +102,19 @@ move_vip() {
     on_node "$1" quorumvip vip move control-plane --to "$1" && [[ $(holders "$VIP") == "$1" ]]
 }
 
-# Back to keepalived, without any trace of quorum-vip, and over again. The machines have no keepalived, so the host's runs in their
-# network namespaces.
-step_keepalived() {
-    local machine machines began
-    need_program keepalived keepalived
-    mapfile -t machines < <(running_machines cp)
-    began=$(now)
-    as_printed "${machines[0]}" 'systemctl start keepalived' 's/ && systemctl .*//'
-    start_keepalived "${machines[0]}" MASTER 255
-    for machine in "${machines[@]:1}"; do
-        start_keepalived "$machine" BACKUP 100
-    done
-    sleep 5
-    was_silent_briefly "$began" "back to keepalived"
-    began=$(now)
-    remove_static_pods
-    for machine in "${machines[@]}"; do
-        as_printed "$machine" 'kubeadm init' '/^kubeadm/d'
-    done
-    for machine in "${machines[@]}"; do
-        wait_until 180 "$machine is a member" is_live_member "$machine"
-    done
-    for machine in "${machines[@]:1}" "${machines[0]}"; do
-        kill "$(< "$RUN/keepalived-$machine.pid")"
-        wait_until 10 "keepalived has stopped" has_ended "$(< "$RUN/keepalived-$machine.pid")"
-        rm "$RUN/keepalived-$machine.pid"
-    done
-    wait_until 30 "quorum-vip holds the address" status '.vips[0].holder'
-    was_silent_briefly "$began" "over from keepalived"
-    await_control_plane
-}
-
-# start_keepalived MACHINE STATE PRIORITY
-start_keepalived() {
-    local files=$RUN/$1/keepalived
-    printf 'vrrp_instance api {\n state %s\n priority %s\n interface eth0\n virtual_router_id 51\n virtual_ipaddress {\n  %s/24\n }\n}\n' \
-        "$2" "$3" "$VIP" > "$files.conf"
-    start "keepalived-$1" ip netns exec "$PREFIX-$1" keepalived --dont-fork --log-console --no-syslog --vrrp --use-file "$files.conf" \
-        --pid "$files.pid" --vrrp_pid "$files-vrrp.pid"
-}
-
-# With their data, and the record of the founding.
-remove_static_pods() {
-    local machine
-    for machine in $(running_machines cp); do
-        stop_static_pod "$machine"
-        on_node "$machine" rm -r /var/lib/quorumvip /run/quorumvip-control-plane
-    done
-    kube --server "https://$(address_of "$machine"):6443" -n kube-system delete secret quorum-vip-control-plane > /dev/null
-}
-
-# The previous release founds a new cluster with its own manifest, which is then replaced on one machine at a time.
-# shellcheck disable=SC2154 # build_release_image sets them
-step_upgrade() {
-    local machine cluster began
-    if ! is_in_repository "$PREVIOUS_RELEASE"; then
-        say "$PREVIOUS_RELEASE is not in this repository (a shallow clone?): the upgrade from it is SKIPPED"
-        return
-    fi
-    build_release_image "$PREVIOUS_RELEASE"
-    load_image "$former_image"
-    remove_static_pods
-    for machine in $(running_machines cp); do
-        on_node "$machine" tee "$MANIFESTS/quorum-vip.yaml" < "$former/deploy/static-pod/quorum-vip.yaml" > /dev/null
-    done
-    await_control_plane
-    cluster=$(cluster_id) began=$(now)
-    for machine in $(running_machines cp); do
-        as_printed "$machine" 'kubeadm init' '/^kubeadm/d'
-        wait_until 180 "$machine is upgraded" status ".node.version | startswith(\"$(project_version)\")" "$machine"
-        await_control_plane
-        wait_until 120 "$machine follows the Secret" on_node "$machine" test -s /var/lib/quorumvip/static-pod/credentials
-    done
-    is_still_cluster "$cluster"
-    was_silent_briefly "$began" "$PREVIOUS_RELEASE is upgraded" "$PROMISED_FAILOVER"
-}
-
 # stop_static_pod MACHINE: moves its manifest to /root.
 stop_static_pod() {
     on_node "$1" mv "$MANIFESTS/quorum-vip.yaml" /root/
     wait_until 90 "the static Pod on $1 has stopped" on_node "$1" bash -c '! pidof java'
 }
 
-# was_silent_briefly TIME WHAT [PROMISED]
+# was_silent_briefly TIME WHAT PROMISED
 was_silent_briefly() {
     local silence
     wait_until 10 "the observer reaches the VIP" has_reply_since "$(now)"
     silence=$(silence_since "$1")
     say "$2: the longest time without an answer was $silence ms"
-    promise "$2" "$silence" "${3:-$PROMISED_MIGRATION}"
+    promise "$2" "$silence" "$3"
     ((silence <= LONGEST_OUTAGE)) || die "that is longer than $LONGEST_OUTAGE ms"
 }
 
@@ -220,4 +156,33 @@ restart_static_pod() {
     stop_static_pod "$1"
     on_node "$1" mv /root/quorum-vip.yaml "$MANIFESTS/"
     await_control_plane
+}
+
+# Needs a control plane of one machine. Its API server gets a certificate of a new CA first, and the kubeconfigs follow later.
+step_ca() {
+    local machine began processes endpoint=(--control-plane-endpoint "$VIP:6443")
+    machine=$(first_machine)
+    [[ $(running_machines cp) == "$machine" ]] || die "the control plane has more than one machine"
+    began=$(now) processes=$(on_node "$machine" pidof java)
+    say "the API server on $machine gets a new CA"
+    on_node "$machine" rm /etc/kubernetes/pki/{ca,apiserver,apiserver-kubelet-client}.{crt,key}
+    init_phase "$machine" certs all "${endpoint[@]}"
+    pkill -KILL --ns "$(init_of "$machine")" --nslist net --exact kube-apiserver
+    wait_until 180 "status blames the kubeconfig" status \
+        'any(.findings[]; .code == "MEMBERSHIP_FAILING" and (.cause | contains("controller-manager.conf")))'
+    say "the kubeconfigs get the new CA"
+    on_node "$machine" rm -f /etc/kubernetes/{admin,super-admin,kubelet,controller-manager,scheduler}.conf
+    init_phase "$machine" kubeconfig all "${endpoint[@]}"
+    on_node "$machine" cat /etc/kubernetes/admin.conf > "$RUN/admin.kubeconfig"
+    wait_until 60 "status reports that membership works" status 'all(.findings[]?; .code != "MEMBERSHIP_FAILING")'
+    await_control_plane
+    kube -n kube-system delete secret quorum-vip-control-plane > /dev/null
+    wait_until 30 "membership has created its Secret again" kube -n kube-system get secret quorum-vip-control-plane
+    [[ $(on_node "$machine" pidof java) == "$processes" ]] || die "a container of the static Pod has restarted"
+    was_silent_briefly "$began" "the CA is replaced" "$PROMISED_FAILOVER"
+}
+
+# init_phase MACHINE ARG…: without the wrapper, whose --skip-phases does not go with a phase.
+init_phase() {
+    logged "$1" on_node "$1" /opt/kubernetes/kubeadm init phase "${@:2}" --kubernetes-version "$(on_node "$1" kubeadm version --output short)"
 }

@@ -4,6 +4,9 @@
 # Seconds. The operator and the agents act on a label within two.
 LABEL_OBSERVATION=10
 
+# The cluster with external etcd also has its certificates outside /etc/kubernetes.
+OTHER_CERTIFICATES_DIR=/var/lib/certificates
+
 # Needs the workers and the operator.
 step_labels() {
     local workers worker
@@ -79,7 +82,7 @@ step_witness() {
     kill_node "${machines[@]}"
     start_node cp8 cp9 "$etcd"
     init_with_external_etcd cp8 "$etcd"
-    join_by_the_guide cp9
+    join_by_the_guide cp9 "--certificates-dir $OTHER_CERTIFICATES_DIR"
     say "$etcd joins as a witness"
     command=$(on_node cp8 quorumvip members add)
     install_service "$etcd"
@@ -116,9 +119,10 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: $(on_node "$1" kubeadm version --output short)
 controlPlaneEndpoint: $VIP:6443
+certificatesDir: $OTHER_CERTIFICATES_DIR
 etcd: {external: {endpoints: ["$url"]}}
 CONFIG
-    as_printed "$1" 'kubeadm init' '/^kubeadm/d'
+    write_manifest "$1" "--certificates-dir $OTHER_CERTIFICATES_DIR"
     # Without the wrapper, whose --kubernetes-version does not go with --config. Debian's etcd is older than kubeadm wants.
     logged "$1" on_node "$1" /opt/kubernetes/kubeadm init --config /root/kubeadm.yaml --upload-certs --skip-phases addon \
         --ignore-preflight-errors ExternalEtcdVersion

@@ -5,7 +5,8 @@
 CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
 
 # The steps, in order. Each is a function step_NAME, and keeps no state outside the cluster.
-CONTROL_PLANE_STEPS=(form doctor subnet keepalived upgrade anonymous restarts data-loss install labels power-cut shutdown slips replace rotate recover reset replace-single witness)
+CONTROL_PLANE_STEPS=(form doctor purge subnet keepalived per-machine upgrade anonymous restarts data-loss install labels power-cut shutdown
+    slips replace rotate recover reset replace-single ca witness)
 
 WORKERS=(n1 n2 n3)
 
@@ -138,6 +139,11 @@ as_printed() {
     logged "$1" on_node "$1" env --chdir /checkout bash -euo pipefail -c "$commands"
 }
 
+# write_manifest MACHINE [OPTIONS]
+write_manifest() {
+    as_printed "$1" 'kubeadm init' "/^kubeadm/d; s| > |${2:+ $2}&|"
+}
+
 init_by_the_guide() {
     local began=$SECONDS
     as_printed "$1" 'kubeadm init'
@@ -147,9 +153,10 @@ init_by_the_guide() {
     await_nodes "$1"
 }
 
+# join_by_the_guide MACHINE [MANIFEST-OPTIONS]
 join_by_the_guide() {
     local began=$SECONDS
-    as_printed "$1" 'kubeadm join' "s/…/$(join_credentials) $(printed_by_init '--certificate-key [0-9a-f]+')/"
+    as_printed "$1" 'kubeadm join' "s| > |${2:+ $2}&|; s/…/$(join_credentials) $(printed_by_init '--certificate-key [0-9a-f]+')/"
     say "kubeadm join on $1 took $((SECONDS - began)) s"
     await_nodes "$1"
     wait_until 120 "$1 is a member" is_live_member "$1"
@@ -160,9 +167,10 @@ first_machine() {
 }
 
 # status JQ-FILTER [MACHINE]: from that machine's agent, or the first one's. Polling with curl costs far less CPU than the command line.
+# STATUS_TLS may name another directory with the machine's certificate.
 status() {
     local machine=${2:-$(first_machine)} tls
-    tls=/proc/$(init_of "$machine")/root/run/quorumvip-control-plane/tls
+    tls=/proc/$(init_of "$machine")/root${STATUS_TLS:-/run/quorumvip-control-plane/tls}
     ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 3 --cert "$tls/tls.crt" --key "$tls/tls.key" \
         "https://$(address_of "$machine"):9900/v1/status" | jq --exit-status --raw-output "$1"
 }
