@@ -75,7 +75,7 @@ step_anonymous() {
 step_purge() {
     local machine member
     machine=$(first_machine) member=$(status .node.id)
-    logged purge "$ROOT/bin/package" --format deb --output "$RUN/package"
+    logged purge "$ROOT/bin/package" --format deb --no-cache --output "$RUN/package"
     # The link stands in for the package.
     on_node "$machine" mv /opt/quorumvip /opt/quorumvip.link
     on_node "$machine" tee /tmp/quorumvip.deb < "$(echo "$RUN"/package/*.deb)" > /dev/null
