@@ -2,6 +2,7 @@ package dev.quorumvip.agent.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,6 +54,18 @@ class ThreadsTest {
             assertThat(outcomes.take()).isEqualTo("reported: watch");
             assertThat(outcomes.take()).isEqualTo("reported: watch");
         }
+    }
+
+    @Test
+    void aPeriodicThreadOutlivesAFailureAndEndsWhenInterrupted() throws InterruptedException {
+        Thread watch = Threads.periodic("watch", Duration.ofMillis(1), ThreadsTest::bug);
+        watch.start();
+
+        assertThat(outcomes.take()).isEqualTo("reported: watch");
+        assertThat(outcomes.take()).isEqualTo("reported: watch");
+
+        watch.interrupt();
+        assertThat(watch.join(Duration.ofMinutes(1))).isTrue();
     }
 
     @Test
