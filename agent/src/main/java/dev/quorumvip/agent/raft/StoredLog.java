@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -28,7 +30,15 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
  * applies them all. The last ones may never have been committed, so the result must not decide who holds a VIP.
  */
 public final class StoredLog {
+    /** A peer renames or deletes files only when a term ends, a segment is full, or it takes a snapshot. */
+    private static final int ATTEMPTS = 5;
+
     private StoredLog() {}
+
+    /** Reads the files of a Raft group's directory. */
+    interface Reader<T> {
+        T read(Path group) throws IOException;
+    }
 
     /**
      * The state after the last entry on disk; unfounded if there is no log.
@@ -37,6 +47,34 @@ public final class StoredLog {
      */
     public static Applied read(Path directory, long incarnation, UUID clusterId) throws IOException {
         Path group = directory.resolve(Long.toString(incarnation)).resolve(clusterId.toString());
+        return whileNamesStay(group, StoredLog::replay);
+    }
+
+    /** Starts again if a running peer has renamed or deleted a file meanwhile, because the reader may have missed its entries. */
+    static <T> T whileNamesStay(Path group, Reader<T> reader) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Set<Path> before = names(group);
+            try {
+                T result = reader.read(group);
+                if (names(group).equals(before)) {
+                    return result;
+                }
+            } catch (IOException e) {
+                if (names(group).equals(before)) {
+                    throw e;
+                }
+            }
+        }
+        throw new IOException("the files in " + group + " keep changing");
+    }
+
+    private static Set<Path> names(Path group) throws IOException {
+        Set<Path> names = new HashSet<>(files(group.resolve("sm")));
+        names.addAll(files(group.resolve("current")));
+        return names;
+    }
+
+    private static Applied replay(Path group) throws IOException {
         try {
             Applied applied = newestSnapshot(group.resolve("sm"));
             for (LogSegmentPath segment : segments(group.resolve("current"))) {
