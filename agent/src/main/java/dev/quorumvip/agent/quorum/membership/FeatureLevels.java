@@ -106,7 +106,7 @@ public final class FeatureLevels {
         long now = loop.now();
         // After the level has risen, silent members do not matter any more, but members with an older release do.
         boolean risen = state.level().covers(FeatureLevel.NEWEST);
-        List<LaggingMember> lagging = watch.lacking(state, FeatureLevel.NEWEST, live(now)).stream()
+        List<LaggingMember> lagging = watch.seenLacking(state, FeatureLevel.NEWEST, live(now), now).stream()
                 .filter(each -> !risen || each.why() == LevelWatch.Hindrance.OLDER)
                 .map(each -> new LaggingMember(each.member().name(), each.why().name()))
                 .toList();

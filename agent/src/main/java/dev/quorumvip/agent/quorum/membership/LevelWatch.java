@@ -42,6 +42,9 @@ public final class LevelWatch {
     /** For this long after its start, a node has no answers yet and relies on the checks of the former leader. */
     private static final Duration LEARNING = Duration.ofSeconds(1);
 
+    /** Time for three requests. A member that has answered none of them is taken to run 0.1.0. */
+    static final Duration ANSWER_DUE = Duration.ofSeconds(2);
+
     /** Why a member keeps the level down. */
     public enum Hindrance {
         /** It is silent. */
@@ -55,6 +58,7 @@ public final class LevelWatch {
 
     private static final class Asked {
         private final SessionId session;
+        private final long firstAt;
         private long nextAt;
         private Duration pause = ASK_AGAIN;
         private Optional<FeatureLevel> readable = Optional.empty();
@@ -63,6 +67,7 @@ public final class LevelWatch {
 
         private Asked(SessionId session, long now) {
             this.session = session;
+            this.firstAt = now;
             this.nextAt = now;
         }
     }
@@ -147,11 +152,15 @@ public final class LevelWatch {
         if (member.id().equals(self)) {
             return FeatureLevel.NEWEST.covers(level);
         }
-        return Optional.ofNullable(asked.get(member.id()))
-                .filter(of -> member.session().filter(of.session::equals).isPresent())
+        return askedInItsSession(member)
                 .flatMap(of -> of.readable)
                 .orElse(FeatureLevel.FIRST)
                 .covers(level);
+    }
+
+    private Optional<Asked> askedInItsSession(Member member) {
+        return Optional.ofNullable(asked.get(member.id()))
+                .filter(of -> member.session().filter(of.session::equals).isPresent());
     }
 
     /** Members that must not get VIPs, because they may not be able to read the log. */
@@ -181,6 +190,19 @@ public final class LevelWatch {
             }
         }
         return lacking;
+    }
+
+    /** Like {@link #lacking}, for status: a member whose answer is not due yet counts as silent, not as an older release. */
+    public List<Lacking> seenLacking(ClusterState state, FeatureLevel wanted, Set<SessionId> live, long now) {
+        return lacking(state, wanted, live).stream()
+                .map(each -> isReleaseKnown(each.member(), now) ? each : new Lacking(each.member(), Hindrance.SILENT))
+                .toList();
+    }
+
+    private boolean isReleaseKnown(Member member, long now) {
+        return askedInItsSession(member)
+                .filter(of -> of.readable.isPresent() || now - of.firstAt >= ANSWER_DUE.toNanos())
+                .isPresent();
     }
 
     private FeatureLevel readByAll(ClusterState state, Set<SessionId> live) {

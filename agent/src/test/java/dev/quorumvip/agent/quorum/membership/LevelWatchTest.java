@@ -92,6 +92,18 @@ class LevelWatchTest {
     }
 
     @Test
+    void statusCallsNoMemberOlderBeforeItsAnswerIsDue() {
+        long due = LevelWatch.ANSWER_DUE.toNanos();
+        assertThat(seenLacking(0)).as("before any request").containsExactly("n2 SILENT", "n3 SILENT");
+
+        watch.tick(state, ALL, 0);
+        answer(2, 1);
+
+        assertThat(seenLacking(due - 1)).as("n2 supports only level 2").containsExactly("n2 OLDER", "n3 SILENT");
+        assertThat(seenLacking(due)).containsExactly("n2 OLDER", "n3 OLDER");
+    }
+
+    @Test
     void aSilentMemberKeepsItDownWhateverItSaidBefore() {
         watch.tick(state, ALL, 0);
         answer(2, 1);
@@ -152,6 +164,12 @@ class LevelWatchTest {
         return watch.tick(state, live, now).stream()
                 .map(Member::id)
                 .map(NodeId::value)
+                .toList();
+    }
+
+    private List<String> seenLacking(long now) {
+        return watch.seenLacking(state, FeatureLevel.NEWEST, ALL, now).stream()
+                .map(each -> each.member().name() + " " + each.why())
                 .toList();
     }
 
