@@ -126,7 +126,7 @@ CONFIG
     # Without the wrapper, whose --kubernetes-version does not go with --config. Debian's etcd is older than kubeadm wants.
     logged "$1" on_node "$1" /opt/kubernetes/kubeadm init --config /root/kubeadm.yaml --upload-certs --skip-phases addon \
         --ignore-preflight-errors ExternalEtcdVersion
-    take_credentials "$1"
+    take_credentials "$1" --config /root/kubeadm.yaml
     await_nodes "$1"
 }
 

@@ -11,10 +11,10 @@ DEFAULTS
     take_credentials cp1
 }
 
-# take_credentials MACHINE: after 'kubeadm init' there, copies what kubectl and kube-proxy need.
+# take_credentials MACHINE [--config FILE]: after 'kubeadm init' there, copies what kubectl and kube-proxy need.
 take_credentials() {
     on_node "$1" cat /etc/kubernetes/admin.conf > "$RUN/admin.kubeconfig"
-    on_node "$1" kubeadm kubeconfig user --client-name system:kube-proxy > "$RUN/proxy/kubeconfig" 2>> "$RUN/log/$1.log"
+    on_node "$1" kubeadm kubeconfig user --client-name system:kube-proxy "${@:2}" > "$RUN/proxy/kubeconfig" 2>> "$RUN/log/$1.log"
     cp "$RUN/log/$1.log" "$RUN/init.log"
 }
 
