@@ -119,7 +119,7 @@ was_silent_briefly() {
 }
 
 # The machines get a new sa.key one at a time, and the first one restarts its Pod at once. The API servers accept both keys.
-# A machine that joined later would get the former key from kubeadm. To include workers, run the steps 'form install rotate'.
+# The chart's agents take part if the step 'install' has run.
 step_rotate() {
     local machine began cluster former
     need_program openssl openssl
@@ -133,6 +133,9 @@ step_rotate() {
         on_node "$machine" tee /etc/kubernetes/pki/sa.key < "$RUN/sa.key" > /dev/null
         [[ $machine != "$(first_machine)" ]] || restart_static_pod "$machine"
     done
+    # Machines that join later download the key.
+    logged rotate on_node "$(first_machine)" /opt/kubernetes/kubeadm init phase upload-certs --upload-certs \
+        --certificate-key "$(printed_by_init '--certificate-key [0-9a-f]+' | cut -d ' ' -f 2)"
     as_printed "$(first_machine)" 'rotation}=complete'
     for machine in $(running_machines cp); do
         restart_static_pod "$machine"

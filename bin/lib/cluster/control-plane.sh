@@ -6,7 +6,7 @@ CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
 
 # The steps, in order. Each is a function step_NAME, and keeps no state outside the cluster.
 CONTROL_PLANE_STEPS=(form doctor purge subnet keepalived per-machine upgrade anonymous restarts data-loss install labels power-cut shutdown
-    slips replace rotate recover reset replace-single ca witness)
+    rotate slips replace recover reset replace-single ca witness)
 
 WORKERS=(n1 n2 n3)
 
