@@ -42,6 +42,11 @@ public final class Shipped {
         }
     }
 
+    /** Builds the .deb for an architecture that need not be this machine's. */
+    public static void buildDeb(String arch, Path file) {
+        build("--deb", arch, file.toString());
+    }
+
     /** What {@code --version} prints after the program's name: the version, and the commit if git knows it. */
     public static String buildId() {
         return Programs.run("bash", "-c", "source \"$0\" && build_id", script("toolchain.sh"))
