@@ -1,16 +1,13 @@
 package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.SlowDisks;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.net.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,13 +15,6 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class SlowDiskIT extends ClusterFixture {
     private Optional<SlowDisks> disks = Optional.empty();
-
-    @BeforeAll
-    static void needsACompiler() {
-        int status = Programs.attempt(List.of("sh", "-c", "command -v cc"), Duration.ofMinutes(1))
-                .exitCode();
-        assumeTrue(status == 0, "there is no C compiler to build the library that delays syncs");
-    }
 
     @Override
     void form() throws Exception {
