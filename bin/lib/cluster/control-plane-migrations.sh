@@ -89,6 +89,7 @@ step_upgrade() {
 }
 
 # Those manifests found a new cluster. They get today's image one machine at a time, and are then replaced by today's manifest.
+# shellcheck disable=SC2034 # status reads STATUS_TLS
 step_per_machine() {
     local machine cluster began holder STATUS_TLS=/etc/quorumvip/tls
     if ! is_in_repository "$PER_MACHINE_RELEASE"; then
