@@ -40,6 +40,9 @@ public final class RatisConsensus implements Consensus {
     /** The timeout for founding. A founder needs only its own vote. */
     private static final Duration FOUNDING = Duration.ofSeconds(10);
 
+    /** Two terms (6 each) and the election timeout between them (8), because Ratis steps down after a pause of the process. */
+    private static final int FOUNDING_SYNCS = 20;
+
     /** From this level on, all followers treat the leader's answers to renewals as heartbeats. */
     private static final FeatureLevel RENEWALS_COUNT = new FeatureLevel(2);
 
@@ -91,13 +94,14 @@ public final class RatisConsensus implements Consensus {
         started.timeouts().startElectionIfAlone();
         try {
             if (founding) {
-                peer.disks().await(machine.firstLeadership(), FOUNDING, SlowestDisk.REQUEST_SYNCS);
+                peer.disks().await(machine.firstLeadership(), FOUNDING, FOUNDING_SYNCS);
             }
             directory.markStarted();
         } catch (IOException | TimeoutException | ExecutionException e) {
             close();
             String why = e instanceof TimeoutException
-                    ? "this node did not become the leader within " + FOUNDING.toSeconds() + " s"
+                    ? "this node did not become the leader within "
+                            + peer.disks().extend(FOUNDING, FOUNDING_SYNCS).toSeconds() + " s"
                     : Causes.text(e);
             throw new ConsensusFailure("cannot create the Raft log in " + config.directory() + ": " + why, e);
         } catch (InterruptedException e) {

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.raft.RatisConfig.Start;
 import dev.quorumvip.agent.raft.RatisConfig.Timing;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.testkit.TestConcurrently;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +18,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,16 +33,32 @@ class SlowDiskTest {
     private static final Timing BALANCED = Timing.forLease(Duration.ofMillis(500));
     private static final Timing FAST = Timing.forLease(Duration.ofMillis(200));
 
+    /** A little shorter than the pause after which Ratis steps down. */
+    private static final Duration PAUSE = Duration.ofMillis(450);
+
     private final Path directory;
     private final List<TestPeer> peers = new ArrayList<>();
+    private final AtomicBoolean paused = new AtomicBoolean();
+    private final Thread pauseWatch = Threads.periodic("pauses", Duration.ofMillis(20), this::lookForPause);
+    private long lookedAtNanos = System.nanoTime();
     private int vips;
 
     SlowDiskTest(@TempDir Path directory) {
         this.directory = directory;
     }
 
+    private interface Request {
+        void make() throws Exception;
+    }
+
+    @BeforeEach
+    void watchForPauses() {
+        pauseWatch.start();
+    }
+
     @AfterEach
     void close() throws Exception {
+        pauseWatch.interrupt();
         peers.forEach(peer -> peer.disk.delayBy(Duration.ZERO));
         assertThat(peers).as("no peer has given up").noneMatch(peer -> peer.failure.isDone() || peer.removed.isDone());
         TestPeer.closeAll(peers);
@@ -47,10 +67,10 @@ class SlowDiskTest {
     @TestConcurrently
     void foundsAGroupAndAddsAPeer() throws Exception {
         TestPeer one = start(BALANCED, SLOW, Start.FOUND);
-        one.foundCluster();
+        succeedsUnlessPaused(() -> one.propose(one.found()));
         TestPeer two = start(BALANCED, SLOW, Start.JOIN);
 
-        one.change(members(one, two));
+        succeedsUnlessPaused(() -> leaderOf(one, two).change(members(one, two)));
 
         commits(one, two);
     }
@@ -101,10 +121,10 @@ class SlowDiskTest {
         TestPeer[] rest =
                 Arrays.stream(all).filter(peer -> !peer.equals(leader)).toArray(TestPeer[]::new);
 
-        leader.handOver(rest[0]);
+        succeedsUnlessPaused(() -> leaderOf(all).handOver(rest[0]));
         peers.remove(leader);
         leader.close();
-        rest[0].change(members(rest));
+        succeedsUnlessPaused(() -> leaderOf(rest).change(members(rest)));
 
         commits(rest);
         assertThat(rest[1].consensus.raftMembers()).isEqualTo(members(rest));
@@ -115,8 +135,8 @@ class SlowDiskTest {
     void addsASlowPeerToAFastGroupWithManyTerms() throws Exception {
         TestPeer one = start(BALANCED, Duration.ZERO, Start.FOUND);
         one.foundCluster();
-        for (int term = 2; term <= 6; term++) {
-            long next = term;
+        for (int i = 0; i < 5; i++) {
+            long next = one.consensus.leadership().term() + 1;
             one.consensus.stepDown();
             eventually(
                     "it leads again",
@@ -124,7 +144,7 @@ class SlowDiskTest {
         }
         TestPeer two = start(BALANCED, SLOW, Start.JOIN);
 
-        one.change(members(one, two));
+        succeedsUnlessPaused(() -> leaderOf(one, two).change(members(one, two)));
 
         commits(one, two);
     }
@@ -170,6 +190,29 @@ class SlowDiskTest {
         Command entry = new Command.SetVip(name, VipDefinition.of(VipAddress.parse("192.0.2." + vips + "/24")));
         eventually("an entry is committed", () -> succeeds(all[all.length - 1].consensus.propose(List.of(entry))));
         eventually("all apply it", () -> Arrays.stream(all).allMatch(peer -> peer.hasVip(name)));
+    }
+
+    /**
+     * Ratis steps down after a pause of the JVM, even if it is alone, and other tests' garbage causes such pauses. The agent then
+     * makes its request again. Without a pause, a failed request fails the test.
+     */
+    private void succeedsUnlessPaused(Request request) throws Exception {
+        try {
+            request.make();
+        } catch (ExecutionException e) {
+            if (!paused.getAndSet(false)) {
+                throw e;
+            }
+            succeedsUnlessPaused(request);
+        }
+    }
+
+    private void lookForPause() {
+        long now = System.nanoTime();
+        if (now - lookedAtNanos > PAUSE.toNanos()) {
+            paused.set(true);
+        }
+        lookedAtNanos = now;
     }
 
     private static boolean succeeds(CompletableFuture<?> result) {
