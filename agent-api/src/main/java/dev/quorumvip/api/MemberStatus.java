@@ -70,4 +70,9 @@ public record MemberStatus(
             boolean self) {
         this(id, name, address, role, labels, macs, drained, session, live, self, null);
     }
+
+    /** The same member with other results of its rehearsals. */
+    public MemberStatus withProof(@Nullable ProofStatus other) {
+        return new MemberStatus(id, name, address, role, labels, macs, drained, session, live, self, eligible, other);
+    }
 }

@@ -265,7 +265,11 @@ public final class QuorumWatch extends Loop {
             return;
         }
         vips = status.vips().stream().map(QuorumWatch::quiet).collect(Collectors.toMap(VipStatus::name, v -> v));
-        members = status.members().stream().collect(Collectors.toMap(MemberStatus::name, m -> m, (a, b) -> b));
+        // A proof's age differs in each answer, and would reconcile every VirtualIP. The findings report a failing
+        // proof.
+        members = status.members().stream()
+                .map(member -> member.withProof(null))
+                .collect(Collectors.toMap(MemberStatus::name, m -> m, (a, b) -> b));
         roster = Optional.of(Roster.of(status));
         findings = Optional.ofNullable(status.findings());
         fresh(now);

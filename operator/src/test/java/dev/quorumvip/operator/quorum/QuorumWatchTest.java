@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.ProofStatus;
 import dev.quorumvip.api.SightingStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -179,6 +180,25 @@ class QuorumWatchTest {
         assertThat(before.seen())
                 .singleElement()
                 .satisfies(seen -> assertThat(seen.macs()).containsExactly("02:00:00:00:00:01"));
+    }
+
+    @Test
+    void ignoresTheMeasurementsOfMembers() {
+        agents.members.replaceAll((name, member) -> member.withProof(provenAgo(10)));
+        QuorumWatch watch = watch();
+        QuorumView before = awaitView(watch, QuorumView::confirmed);
+
+        agents.members.replaceAll((name, member) -> member.withProof(provenAgo(2_010)));
+        agents.asked.clear();
+
+        await().atMost(LIMIT)
+                .until(() ->
+                        agents.asked.stream().filter("status of n1"::equals).count() >= 2);
+        assertThat(awaitView(watch, QuorumView::confirmed).members()).hasSize(3).isEqualTo(before.members());
+    }
+
+    private static ProofStatus provenAgo(long millis) {
+        return new ProofStatus(true, millis, "OK", 1, 1L, List.of(), null);
     }
 
     private static VipStatus seenAt(Instant time) {
