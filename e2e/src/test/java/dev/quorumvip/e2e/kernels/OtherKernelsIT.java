@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.kernels;
 
+import static dev.quorumvip.e2e.packaging.Shipped.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -61,9 +62,5 @@ class OtherKernelsIT {
         Files.writeString(consoles.resolve(suite + ".log"), guest.output());
         assertThat(guest.exitCode()).as(guest::output).isZero();
         assertThat(guest.output()).contains("Linux " + version + ".");
-    }
-
-    private static String script(String name) {
-        return CHECKOUT.resolve("bin/lib").resolve(name).toString();
     }
 }
