@@ -21,7 +21,7 @@ final class ElectionTimeouts implements DivisionProperties {
     private static final int MIN_SYNCS = 4;
 
     /** Candidates that start within a sync of each other split the vote, so the range grows too. */
-    private static final int MAX_SYNCS = 8;
+    static final int MAX_SYNCS = 8;
 
     private final DivisionProperties configured;
     private final DivisionInfo peer;

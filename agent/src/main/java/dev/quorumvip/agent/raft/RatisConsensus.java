@@ -40,8 +40,8 @@ public final class RatisConsensus implements Consensus {
     /** The timeout for founding. A founder needs only its own vote. */
     private static final Duration FOUNDING = Duration.ofSeconds(10);
 
-    /** Two terms (6 each) and the election timeout between them (8), because Ratis steps down after a pause of the process. */
-    private static final int FOUNDING_SYNCS = 20;
+    /** Two terms and the election timeout between them, because Ratis steps down after a pause of the process. */
+    private static final int FOUNDING_SYNCS = 2 * SlowestDisk.REQUEST_SYNCS + ElectionTimeouts.MAX_SYNCS;
 
     /** From this level on, all followers treat the leader's answers to renewals as heartbeats. */
     private static final FeatureLevel RENEWALS_COUNT = new FeatureLevel(2);
