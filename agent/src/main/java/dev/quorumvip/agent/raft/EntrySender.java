@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -43,7 +44,7 @@ final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
 
     private static final Duration WARN_EACH = Duration.ofMinutes(1);
 
-    /** When there are entries that cannot be sent yet, because a snapshot or a heartbeat is due. */
+    /** When there are entries that cannot be sent yet, because a snapshot, a heartbeat or a write comes first. */
     private static final long SOON_MILLIS = 1;
 
     /** An agent that restarts is back within a second or so, and waits for the log. */
@@ -192,7 +193,7 @@ final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
         }
         long committed = getRaftLog().getLastCommittedIndex();
         AppendEntriesRequestProto all = newAppendEntriesRequest(CallId.getAndIncrement(), false);
-        if (all == null) {
+        if (all == null || mustBeWrittenFirst(all)) {
             return SOON_MILLIS;
         }
         AppendEntriesRequestProto request = ofOneTerm(all);
@@ -216,6 +217,19 @@ final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
         follower.updateLastRespondedAppendEntriesSendTime(sent);
         take(request, reply);
         return hasAppendEntries() ? 0 : getHeartbeatWaitTimeMs();
+    }
+
+    /**
+     * A follower that is leaving a group of two must never have a longer log than the leader's disk. After a crash it would
+     * refuse its vote, and Ratis would not let it lead either.
+     */
+    private boolean mustBeWrittenFirst(AppendEntriesRequestProto request) {
+        if (request.getEntriesCount() == 0
+                || request.getEntriesList().getLast().getIndex() <= getRaftLog().getFlushIndex()) {
+            return false;
+        }
+        RaftConfiguration group = getServer().getRaftConf();
+        return group.getPreviousPeers().size() == 2 && group.getCurrentPeers().size() == 1;
     }
 
     /** The follower begins a log segment for each term, with two syncs. No timeout would cover any number of them. */

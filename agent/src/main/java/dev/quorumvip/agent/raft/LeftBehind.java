@@ -4,13 +4,13 @@ import java.time.Duration;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Notices that this peer was removed from the Raft group, or never became part of it, when no other peer says so.
+ * Detects that this peer was removed from the Raft group, or that the leader has stopped adding it.
  *
- * <p>Ratis closes a peer that was removed, some seconds after it has read so in its log. A peer that restarts in these
- * seconds waits to be added again, with a log that nobody continues. So does one that was being added when the leader ended.
+ * <p>The peer's own log cannot show that. A removed peer receives only the joint configuration, and never learns whether it was
+ * committed. Until then, the group may need its vote. So the peer keeps its log until a leader has shown that it manages without.
  */
 final class LeftBehind {
-    /** How long a leader may send no entry to a peer that it is adding. */
+    /** How long a leader may send no entry to a peer that it is adding or removing. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final LocalPeer local;
@@ -35,12 +35,12 @@ final class LeftBehind {
         if (next != entries || log.getFlushIndex() < next - 1 || !local.wasRemoved()) {
             entries = next;
             sinceNanos = now;
+        }
+        Duration patience = local.disks().extend(PATIENCE, SlowestDisk.REQUEST_SYNCS);
+        if (now - sinceNanos <= patience.toNanos()) {
+            // A leader that was heard only this early may have failed during the change.
             othersHaveLeader = false;
         }
-        return othersHaveLeader
-                && now - sinceNanos
-                        > local.disks()
-                                .extend(PATIENCE, SlowestDisk.REQUEST_SYNCS)
-                                .toNanos();
+        return othersHaveLeader;
     }
 }

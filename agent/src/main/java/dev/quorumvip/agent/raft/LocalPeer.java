@@ -62,8 +62,10 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .build();
             RaftServer.Division division = server.getDivision(groupId);
             RatisPatches.writeFilesBy(division, writes::replace);
-            SlowestDisk disks = ((RaftRpc) server.getServerRpc()).disks();
-            RatisPatches.useTimeouts(division, new ElectionTimeouts(division.properties(), division.getInfo(), disks));
+            RaftRpc rpc = (RaftRpc) server.getServerRpc();
+            rpc.service().use(RatisPatches.electionRights(division));
+            RatisPatches.useTimeouts(
+                    division, new ElectionTimeouts(division.properties(), division.getInfo(), rpc.disks()));
             server.start();
             RatisPatches.watchLogWrites(division, writes::awaitRoom, config.disk());
             RatisPatches.keepApplySignals(division);
@@ -141,7 +143,8 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
     }
 
     Leadership leadership() {
-        RaftPeerId leader = info().isAlive() ? info().getLeaderId() : null;
+        // A candidate whose election is paused still names its last leader.
+        RaftPeerId leader = info().isAlive() && !info().isCandidate() ? info().getLeaderId() : null;
         NodeId node = leader == null ? null : RaftPeers.node(leader);
         return new Leadership(info().isLeader() && info().isLeaderReady(), node, info().getCurrentTerm());
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A peer that has closed itself while the process goes on.
- *   <li>A peer that was removed, and that nobody has told so ({@link LeftBehind}).
+ *   <li>A peer that was removed ({@link LeftBehind}).
  *   <li>A change of leader or term.
  *   <li>Entries or a vote that wait too long for the disk ({@link StuckLog}).
  *   <li>A leader whose entries are not committed: while there is something to write it never notices that it lost

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.raft.workaround.OneRequestAtATime;
 import dev.quorumvip.agent.raft.workaround.SnapshotReceiver;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.ratis.client.impl.ClientProtoUtils;
@@ -20,6 +21,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionRights;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class RaftService {
     private final Sender others;
     private final OneRequestAtATime turn = new OneRequestAtATime();
     private volatile boolean closing;
+    private volatile @Nullable ElectionRights rights;
 
     /** Sends a request to another peer. */
     @FunctionalInterface
@@ -45,6 +48,15 @@ final class RaftService {
         this.raft = raft;
         this.ownVote = ownVote;
         this.snapshots = new SnapshotReceiver(raft);
+    }
+
+    /** Call it before the server starts. Ratis creates this service before the peer that it serves. */
+    void use(ElectionRights ofPeer) {
+        rights = ofPeer;
+    }
+
+    private ElectionRights rights() {
+        return Objects.requireNonNull(rights);
     }
 
     Map<PeerMethod, Answer> answers() {
@@ -64,7 +76,12 @@ final class RaftService {
 
     private Answer inTurn(Handler handler) {
         return request -> turn.run(() -> {
-            Message reply = handler.reply(request);
+            Message reply;
+            try {
+                reply = handler.reply(request);
+            } finally {
+                rights().followConfiguration();
+            }
             ownVote.sync();
             return disks.withReport(reply);
         });
@@ -74,7 +91,7 @@ final class RaftService {
         RequestVoteRequestProto asked = RequestVoteRequestProto.parseFrom(request);
         disks.heard(asked.getServerRequest().getRequestorId(), asked);
         if (!asked.getPreVote()) {
-            return inTurn(any -> raft.requestVote(asked)).to(request);
+            return inTurn(any -> decide(asked)).to(request);
         }
         // A pre-vote promises nothing, and needs no sync.
         return turn.run(() -> {
@@ -82,8 +99,13 @@ final class RaftService {
                 // This peer has won a pre-vote itself. A second candidate would split the vote.
                 throw new IOException("the peer is a candidate, and is still writing its own vote");
             }
-            return disks.withReport(raft.requestVote(asked));
+            return disks.withReport(decide(asked));
         });
+    }
+
+    private Message decide(RequestVoteRequestProto asked) throws IOException {
+        rights().allowVote();
+        return raft.requestVote(asked);
     }
 
     private Message startElection(byte[] request) throws IOException {

@@ -117,6 +117,16 @@ final class LeaderRequests {
                 .build();
     }
 
+    /** The joint configuration that removes the follower from its group with the leader. */
+    LogEntryProto removal(long term, long index) {
+        LogEntryProto both = group(term, index);
+        return both.toBuilder()
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                        .addAllOldPeers(both.getConfigurationEntry().getPeersList())
+                        .addPeers(RaftPeers.peer(LEADER, other).getRaftPeerProto()))
+                .build();
+    }
+
     LogEntryProto entry(long term, long index, Command command) {
         return LogEntryProto.newBuilder()
                 .setTerm(term)

@@ -41,6 +41,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -274,6 +275,35 @@ class RatisBugsTest {
 
             assertThat(reply.getServerReply().getSuccess()).isFalse();
             assertThat(invoke(role, "getFollowerState")).isNotEqualTo(timer);
+        }
+    }
+
+    @Test
+    void refusesToVoteUntilALeaderHasConfirmedIt() throws Exception {
+        try (TestPeer peer = follower()) {
+            LeaderRequests leader = new LeaderRequests(peer);
+            server(peer)
+                    .appendEntries(
+                            leader.founding().toBuilder().setInitializing(true).build());
+
+            assertThatThrownBy(() -> server(peer).requestVote(leader.vote(2, at(1, 1))))
+                    .isInstanceOf(ServerNotReadyException.class);
+        }
+    }
+
+    @Test
+    void closesAPeerWhoseRemovalIsNotCommitted() throws Exception {
+        try (TestPeer peer = follower()) {
+            LeaderRequests leader = new LeaderRequests(peer);
+            server(peer).appendEntries(leader.founding());
+            server(peer).appendEntries(leader.append(1, at(1, 1), leader.removal(1, 2)));
+
+            TestPeer.eventually("it has closed itself", () -> {
+                peer.consensus.succeed(Duration.ZERO);
+                return peer.removed.isDone();
+            });
+
+            assertThat(peer.consensus.localPeer().info().isAlive()).isFalse();
         }
     }
 

@@ -423,7 +423,9 @@ class RatisConsensusTest {
 
         one.change(members(one, two));
 
-        eventually("it asks for votes, and is told", () -> {
+        // If it has not received its removal, it asks for votes and is told.
+        eventually("it knows", () -> {
+            three.consensus.heard(one.id, one.id, 0);
             three.consensus.succeed(Duration.ZERO);
             return three.removed.isDone();
         });

@@ -222,7 +222,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
         for (TestPeer other : others) {
             members.put(other.id, other.member);
             leader.change(members);
-            eventually("it may vote", () -> other.consensus.localPeer().lifeCycle() == LifeCycle.State.RUNNING);
+            eventually("it may lead", () -> other.consensus.localPeer().lifeCycle() == LifeCycle.State.RUNNING);
         }
     }
 

@@ -10,9 +10,11 @@ import java.util.function.Supplier;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionRights;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.storage.WholeFileStorage;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MemoizedCheckedSupplier;
 import org.apache.ratis.util.UncheckedAutoCloseable;
 
@@ -75,6 +77,10 @@ public final class RatisPatches {
         set(peer, "divisionProperties", timeouts);
         // Until it has seen a leader, Ratis would take the timeouts from its settings.
         ((AtomicBoolean) get(peer, "firstElectionSinceStartup")).set(false);
+    }
+
+    public static ElectionRights electionRights(RaftServer.Division peer) throws ConsensusFailure {
+        return new ElectionRights(peer, (LifeCycle) get(peer, "lifeCycle"));
     }
 
     private static Object get(Object owner, String name) throws ConsensusFailure {
