@@ -10,19 +10,18 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.raft.RatisConfig.Start;
 import dev.quorumvip.agent.raft.RatisConfig.Timing;
-import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.testkit.TestConcurrently;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JvmPauseMonitor;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,32 +32,16 @@ class SlowDiskTest {
     private static final Timing BALANCED = Timing.forLease(Duration.ofMillis(500));
     private static final Timing FAST = Timing.forLease(Duration.ofMillis(200));
 
-    /** A little shorter than the pause after which Ratis steps down. */
-    private static final Duration PAUSE = Duration.ofMillis(450);
-
     private final Path directory;
     private final List<TestPeer> peers = new ArrayList<>();
-    private final AtomicBoolean paused = new AtomicBoolean();
-    private final Thread pauseWatch = Threads.periodic("pauses", Duration.ofMillis(20), this::lookForPause);
-    private long lookedAtNanos = System.nanoTime();
     private int vips;
 
     SlowDiskTest(@TempDir Path directory) {
         this.directory = directory;
     }
 
-    private interface Request {
-        void make() throws Exception;
-    }
-
-    @BeforeEach
-    void watchForPauses() {
-        pauseWatch.start();
-    }
-
     @AfterEach
     void close() throws Exception {
-        pauseWatch.interrupt();
         peers.forEach(peer -> peer.disk.delayBy(Duration.ZERO));
         assertThat(peers).as("no peer has given up").noneMatch(peer -> peer.failure.isDone() || peer.removed.isDone());
         TestPeer.closeAll(peers);
@@ -67,10 +50,10 @@ class SlowDiskTest {
     @TestConcurrently
     void foundsAGroupAndAddsAPeer() throws Exception {
         TestPeer one = start(BALANCED, SLOW, Start.FOUND);
-        succeedsUnlessPaused(() -> one.propose(one.found()));
+        one.foundCluster();
         TestPeer two = start(BALANCED, SLOW, Start.JOIN);
 
-        succeedsUnlessPaused(() -> leaderOf(one, two).change(members(one, two)));
+        leaderOf(one, two).change(members(one, two));
 
         commits(one, two);
     }
@@ -121,10 +104,10 @@ class SlowDiskTest {
         TestPeer[] rest =
                 Arrays.stream(all).filter(peer -> !peer.equals(leader)).toArray(TestPeer[]::new);
 
-        succeedsUnlessPaused(() -> leaderOf(all).handOver(rest[0]));
+        leaderOf(all).handOver(rest[0]);
         peers.remove(leader);
         leader.close();
-        succeedsUnlessPaused(() -> leaderOf(rest).change(members(rest)));
+        leaderOf(rest).change(members(rest));
 
         commits(rest);
         assertThat(rest[1].consensus.raftMembers()).isEqualTo(members(rest));
@@ -144,7 +127,7 @@ class SlowDiskTest {
         }
         TestPeer two = start(BALANCED, SLOW, Start.JOIN);
 
-        succeedsUnlessPaused(() -> leaderOf(one, two).change(members(one, two)));
+        leaderOf(one, two).change(members(one, two));
 
         commits(one, two);
     }
@@ -153,7 +136,19 @@ class SlowDiskTest {
         int id = peers.size() + 1;
         TestPeer peer = TestPeer.slow(timing, id, dir(id), how, sync);
         peers.add(peer);
+        ignorePauses(peer);
         return peer;
+    }
+
+    /**
+     * Ratis steps down after a pause of the JVM, even if it is alone. The agent then repeats its request. These tests make each
+     * request once, and share their JVM with other tests, so only the disk may depose a leader.
+     */
+    private static void ignorePauses(TestPeer peer) throws ReflectiveOperationException {
+        RaftServer server = peer.consensus.localPeer().server();
+        Field monitor = server.getClass().getDeclaredField("pauseMonitor");
+        monitor.setAccessible(true);
+        ((JvmPauseMonitor) monitor.get(server)).stop();
     }
 
     private Path dir(long id) {
@@ -190,29 +185,6 @@ class SlowDiskTest {
         Command entry = new Command.SetVip(name, VipDefinition.of(VipAddress.parse("192.0.2." + vips + "/24")));
         eventually("an entry is committed", () -> succeeds(all[all.length - 1].consensus.propose(List.of(entry))));
         eventually("all apply it", () -> Arrays.stream(all).allMatch(peer -> peer.hasVip(name)));
-    }
-
-    /**
-     * Ratis steps down after a pause of the JVM, even if it is alone, and other tests' garbage causes such pauses. The agent then
-     * makes its request again. Without a pause, a failed request fails the test.
-     */
-    private void succeedsUnlessPaused(Request request) throws Exception {
-        try {
-            request.make();
-        } catch (ExecutionException e) {
-            if (!paused.getAndSet(false)) {
-                throw e;
-            }
-            succeedsUnlessPaused(request);
-        }
-    }
-
-    private void lookForPause() {
-        long now = System.nanoTime();
-        if (now - lookedAtNanos > PAUSE.toNanos()) {
-            paused.set(true);
-        }
-        lookedAtNanos = now;
     }
 
     private static boolean succeeds(CompletableFuture<?> result) {
