@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,41 @@ class AdministeredClusterTest {
                                 .filter(outage ->
                                         outage.isExplained() && outage.silent().equals(List.of("n0")))
                                 .isPresent()));
+    }
+
+    @Test
+    void aStoppingAgentKeepsItsLogIfTheLeaderFailsDuringItsRemoval() {
+        AdministeredCluster cluster = AdministeredCluster.of(2).form();
+        SimulatedNode stops = stopUntilItsRemovalBegins(cluster);
+
+        cluster.nodes().stream().filter(node -> node != stops).forEach(leader -> leader.machine.kill());
+        cluster.expect("the agent ends", () -> !stops.machine.runs());
+        cluster.world.machines().forEach(cluster::start);
+
+        cluster.expect("the cluster works without a recovery", () -> cluster.isWhole() && cluster.works());
+    }
+
+    @Test
+    void aStoppingAgentDiscardsItsLogOnceTheLeaderManagesWithoutIt() {
+        AdministeredCluster cluster = AdministeredCluster.of(2).form();
+        SimulatedMachine stops = stopUntilItsRemovalBegins(cluster).machine;
+        long before = stops.disk.membership.orElseThrow().raftIncarnation();
+
+        cluster.expect("the agent ends", () -> !stops.runs());
+
+        assertThat(stops.disk.membership.orElseThrow().raftIncarnation()).isEqualTo(before + 1);
+    }
+
+    /** Stops the only voter, which hands its vote to the other node. */
+    private static SimulatedNode stopUntilItsRemovalBegins(AdministeredCluster cluster) {
+        SimulatedNode voter = cluster.nodes().stream()
+                .filter(node -> cluster.state().isVoter(node.self))
+                .findFirst()
+                .orElseThrow();
+        voter.machine.terminate();
+        assertThat(cluster.await(voter::hasLeftRaftGroup, Duration.ofMillis(1), AdministeredCluster.PATIENCE))
+                .isTrue();
+        return voter;
     }
 
     @Test

@@ -44,6 +44,7 @@ final class SimulatedDisk implements Journal {
     private final Chance chance;
     private final List<PromisedRecord> promises = new ArrayList<>();
     private final List<Runnable> thenOfPromises = new ArrayList<>();
+    private final List<Runnable> underWay = new ArrayList<>();
     private long freeAt;
 
     SimulatedDisk(Contents contents, SimulatedMachine machine, SimulatedLife life, SingleHolderSimulation world) {
@@ -130,7 +131,11 @@ final class SimulatedDisk implements Journal {
         Duration takes = Duration.ofMillis(slow ? chance.below(800) : 1 + chance.below(5))
                 .plus(machine.medium.sync.multipliedBy(2));
         freeAt = Math.max(freeAt, world.time.now()) + takes.toNanos();
+        underWay.add(onDisk);
         world.time.afterNanos(freeAt - world.time.now(), () -> {
+            if (!underWay.remove(onDisk)) {
+                return;
+            }
             if (machine.life() == life) {
                 onDisk.run();
                 world.time.after(Duration.ofMillis(chance.below(3)), () -> tell(then));
@@ -141,6 +146,14 @@ final class SimulatedDisk implements Journal {
                 chance.happened(Happening.WRITE_LOST);
             }
         });
+    }
+
+    /** Completes the writes that are under way, as {@code FileJournal} does before an orderly exit if two seconds suffice. */
+    void close() {
+        if (freeAt - world.time.now() <= Duration.ofSeconds(2).toNanos()) {
+            underWay.forEach(Runnable::run);
+            underWay.clear();
+        }
     }
 
     /** The worst moment for a voter to crash: others act on what it promised, and it may remember none of it. */

@@ -65,6 +65,12 @@ final class SimulatedGroup {
         return groups.floorEntry(index).getValue();
     }
 
+    /** Whether the removal of this peer has begun, and is not committed yet. */
+    boolean isRemoving(SimulatedPeer peer) {
+        return peer.isIn(membersAt(log.lastIndex()))
+                && next.filter(wanted -> !peer.isIn(wanted)).isPresent();
+    }
+
     void stepDown() {
         leader = null;
         electsAt = world.time.now()

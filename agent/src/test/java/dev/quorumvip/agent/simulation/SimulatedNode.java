@@ -109,6 +109,10 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
                         failure == null && outcomes.getFirst().accepted());
     }
 
+    boolean hasLeftRaftGroup() {
+        return consensus.hasLeftGroup();
+    }
+
     Applied applied() {
         return consensus.applied();
     }
@@ -128,7 +132,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
 
     @Override
     CompletableFuture<Void> stop() {
-        return lifecycle().stop();
+        return lifecycle().stop().whenComplete((done, failure) -> disk.close());
     }
 
     @Override

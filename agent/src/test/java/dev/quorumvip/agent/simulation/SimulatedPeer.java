@@ -115,7 +115,7 @@ final class SimulatedPeer implements Consensus {
 
     @Override
     public boolean hasLeftGroup() {
-        return disk.index > 0 && !isIn(group.membersAt(disk.index));
+        return group.isRemoving(this) || (disk.index > 0 && !isIn(group.membersAt(disk.index)));
     }
 
     @Override

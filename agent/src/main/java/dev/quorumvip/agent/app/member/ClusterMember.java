@@ -389,6 +389,11 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     @Override
+    public boolean isDispensable() {
+        return departure.isDispensable();
+    }
+
+    @Override
     public LocalHolder holder() {
         return holder;
     }

@@ -296,14 +296,15 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     public CompletableFuture<Void> stop() {
         stopping = true;
         joining.stop();
-        if (cluster == null) {
+        M member = cluster;
+        if (member == null) {
             wiring.stoppedOutside();
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> stopped = new CompletableFuture<>();
         loop.whenDone(
-                cluster.stop(),
-                (done, failure) -> dropLogIfLeft(() -> {
+                member.stop(),
+                (done, failure) -> dropLogIfLeft(member, () -> {
                     if (failure == null) {
                         stopped.complete(null);
                     } else {
@@ -315,11 +316,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     /**
      * Discards the log of a peer that has left its group. Otherwise the next process would start that peer, and take seconds to
-     * detect the removal.
+     * detect the removal. The log stays while the removal may be uncommitted, because the next leader may need this peer's vote.
      */
-    private void dropLogIfLeft(Runnable then) {
+    private void dropLogIfLeft(M member, Runnable then) {
         Membership known = membership;
-        if (known == null || !parts.consensus().hasLeftGroup()) {
+        if (known == null || !member.isDispensable() || !parts.consensus().hasLeftGroup()) {
             then.run();
             return;
         }

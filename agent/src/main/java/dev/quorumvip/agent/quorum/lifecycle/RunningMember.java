@@ -39,4 +39,7 @@ public interface RunningMember {
 
     /** Removes and releases all VIPs. Completes when the releases are committed. */
     CompletableFuture<Void> stop();
+
+    /** Whether {@link #stop} has shown that the cluster manages without this node's vote. */
+    boolean isDispensable();
 }

@@ -61,6 +61,7 @@ public final class Departure {
     private boolean stopping;
     private boolean asking;
     private boolean waiting;
+    private boolean dispensable;
     private long begunAt;
 
     /** When votes were last seen to move. */
@@ -114,6 +115,11 @@ public final class Departure {
             endUnasked(state, "the lease is too long to transfer a vote during a stop");
         }
         return done;
+    }
+
+    /** Whether the stop has shown that the cluster manages without this node's vote. */
+    public boolean isDispensable() {
+        return dispensable;
     }
 
     private void endUnasked(ClusterState state, String reason) {
@@ -209,6 +215,7 @@ public final class Departure {
         if (waiting) {
             LOG.info("the cluster no longer needs this node's vote");
         }
+        dispensable = consensus.applied().state().founded();
         asking = false;
         done.complete(null);
     }
