@@ -89,7 +89,7 @@ final class GroupChanges implements AutoCloseable {
                 run(() -> local.server().setConfigurationAsync(request), timeout.plus(ENDED_BY_RATIS), CHANGE_SYNCS);
         var unused = done.exceptionally(failure -> {
             if (failure instanceof RaftChangeException change) {
-                beginAnew(change.reason(), difference);
+                beginAnew(change, difference);
             }
             return null;
         });
@@ -98,16 +98,19 @@ final class GroupChanges implements AutoCloseable {
 
     /**
      * Clears the way for the next attempt: a new peer's connections may be broken. And while a change does not end, Ratis
-     * refuses all others. The next leader knows nothing of it.
+     * refuses all others. A change never ends if one of Ratis' own assertions has failed during it. The next leader knows
+     * nothing of that change.
      */
-    private void beginAnew(Reason failure, List<RaftPeerId> changed) {
-        if (failure == Reason.TIMED_OUT && local.info().isLeader()) {
+    private void beginAnew(RaftChangeException failure, List<RaftPeerId> changed) {
+        Reason reason = failure.reason();
+        boolean stuck = reason == Reason.TIMED_OUT || failure.getCause() instanceof IllegalStateException;
+        if (stuck && local.info().isLeader()) {
             log.atWarn()
                     .addKeyValue("peers", CommaList.of(changed))
                     .log("a Raft membership change is stuck: stepping down, so that the next leader can retry it");
             var unused = stepDown();
         }
-        if (failure == Reason.TIMED_OUT || failure == Reason.NOT_CAUGHT_UP) {
+        if (reason == Reason.TIMED_OUT || reason == Reason.NOT_CAUGHT_UP) {
             changed.forEach(local.rpc()::reconnect);
         }
     }

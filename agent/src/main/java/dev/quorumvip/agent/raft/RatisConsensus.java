@@ -264,7 +264,9 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public boolean hasLeftGroup() {
-        return running().peer().wasRemoved();
+        LocalPeer peer = running().peer();
+        // Only the old half of a joint configuration tells a removed peer from one that is being added.
+        return peer.wasRemoved() && peer.isInGroup();
     }
 
     @Override

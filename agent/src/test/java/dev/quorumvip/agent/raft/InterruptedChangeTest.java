@@ -171,6 +171,54 @@ class InterruptedChangeTest {
         assertThat(left.look(minute + 1)).isTrue();
     }
 
+    /** A stopping agent discards the log of a peer that has left. The leader may be about to count on this one. */
+    @TestConcurrently
+    void aPeerThatIsBeingAddedHasNotLeftTheGroup() throws Exception {
+        TestPeer first = start();
+        TestPeer added = start();
+        change(List.of(first), List.of(first, added));
+
+        give(added, Has.OLD);
+
+        assertThat(added.consensus.hasLeftGroup()).isFalse();
+    }
+
+    @TestConcurrently
+    void aRemovedPeerIsAddedAgainWithItsLog() throws Exception {
+        TestPeer stays = opened(TestPeer.founder(1, dir(1)));
+        TestPeer leaves = opened(TestPeer.joiner(2, dir(2), stays));
+        TestPeer.grow(stays, leaves);
+        stays.change(members(stays));
+
+        stays.change(members(stays, leaves));
+
+        completes(stays, leaves);
+    }
+
+    @TestConcurrently
+    void aPeerIsAddedAgainAfterTheNextLeaderHasCompletedItsRemoval() throws Exception {
+        TestPeer failed = start();
+        TestPeer leaves = start();
+        change(List.of(failed, leaves), List.of(failed));
+        give(failed, Has.JOINT);
+        confirm(leaves, Has.JOINT);
+        TestPeer stays = restart(failed);
+        completes(stays);
+        long term = stays.consensus.localPeer().info().getCurrentTerm();
+
+        assertThat(stays.consensus.changeRaftMembers(members(stays, leaves)))
+                .as("Ratis has kept its sender for the removed peer")
+                .failsWithin(TestPeer.LIMIT)
+                .withThrowableThat()
+                .withMessageContaining("Found duplicated element");
+
+        eventually(
+                "it leads in a new term",
+                () -> stays.consensus.localPeer().info().getCurrentTerm() > term && stays.leads());
+        stays.change(members(stays, leaves));
+        completes(stays, leaves);
+    }
+
     private void change(List<TestPeer> from, List<TestPeer> to) {
         log = List.of(
                 configuration(Has.OLD, from, List.of()),

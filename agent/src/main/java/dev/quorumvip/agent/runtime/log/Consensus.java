@@ -98,7 +98,7 @@ public interface Consensus extends AutoCloseable {
 
     /**
      * Whether this node's peer was removed from the group, according to its own log. This becomes true before
-     * {@link Listener#removedFromGroup}.
+     * {@link Listener#removedFromGroup}, and even before the removal is committed.
      */
     default boolean hasLeftGroup() {
         return false;
