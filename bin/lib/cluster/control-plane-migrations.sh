@@ -43,6 +43,7 @@ start_keepalived() {
         --pid "$files.pid" --vrrp_pid "$files-vrrp.pid"
 }
 
+# While another program has the address.
 add_static_pods() {
     local machine
     for machine in $(running_machines cp); do
@@ -51,6 +52,7 @@ add_static_pods() {
     for machine in $(running_machines cp); do
         wait_until 180 "$machine is a member" is_live_member "$machine"
     done
+    wait_until 60 "the agents report the conflict" status '.vips[0].addressConflict'
 }
 
 # With their data, and the record of the founding.
