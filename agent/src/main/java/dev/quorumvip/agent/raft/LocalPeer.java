@@ -125,8 +125,8 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
     }
 
     /**
-     * Whether the newest configuration here does not contain this peer. A peer that still waits to be added has no
-     * configuration.
+     * Whether this peer has a configuration, and the newest one does not contain it. That is also true of a peer that is being
+     * added, until it receives the joint configuration.
      */
     boolean wasRemoved() {
         Collection<RaftPeer> current = division.getRaftConf().getCurrentPeers();

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * It waits while the disk is full or read-only.
  */
 public final class FileJournal implements Journal, AutoCloseable {
+    /** How long {@link #close} waits for the records that are not written yet. */
+    public static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+
     /** A write syncs its file, and then the directory. */
     private static final int SYNCS = 2;
 
@@ -176,12 +179,12 @@ public final class FileJournal implements Journal, AutoCloseable {
                 state, failure.getCause() instanceof IOException io ? FileErrors.withFile(io) : "");
     }
 
-    /** Waits until all records are written, at most two seconds. */
+    /** Waits until all records are written, at most {@link #CLOSE_LIMIT}. */
     @Override
     public void close() {
         writer.shutdown();
         try {
-            if (!writer.awaitTermination(2, TimeUnit.SECONDS)) {
+            if (!writer.awaitTermination(CLOSE_LIMIT.toNanos(), TimeUnit.NANOSECONDS)) {
                 writer.shutdownNow();
             }
         } catch (InterruptedException e) {

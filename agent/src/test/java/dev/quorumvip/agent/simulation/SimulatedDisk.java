@@ -12,6 +12,7 @@ import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.local.Journal;
+import dev.quorumvip.agent.storage.FileJournal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -148,9 +149,9 @@ final class SimulatedDisk implements Journal {
         });
     }
 
-    /** Completes the writes that are under way, as {@code FileJournal} does before an orderly exit if two seconds suffice. */
+    /** Completes the writes that are under way, as {@link FileJournal#close} does before an orderly exit. */
     void close() {
-        if (freeAt - world.time.now() <= Duration.ofSeconds(2).toNanos()) {
+        if (freeAt - world.time.now() <= FileJournal.CLOSE_LIMIT.toNanos()) {
             underWay.forEach(Runnable::run);
             underWay.clear();
         }

@@ -381,11 +381,11 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         CompletableFuture<Void> released = holder.stop();
         Duration handBack = HAND_BACK.plus(parts.consensus().slowestSync().multipliedBy(HAND_BACK_SYNCS));
         parts.loop().after(handBack, () -> released.completeExceptionally(new TimeoutException()));
-        CompletableFuture<Void> dispensable =
+        CompletableFuture<Void> mayExit =
                 departure.begin(session.epoch(), session.voters(), level().covers(FeatureLevel.THIRD));
         return CompletableFuture.allOf(
                 holder.connections().stopAfter(released),
-                CompletableFuture.allOf(released, dispensable).thenCompose(done -> leader.handOver()));
+                CompletableFuture.allOf(released, mayExit).thenCompose(done -> leader.handOver()));
     }
 
     @Override

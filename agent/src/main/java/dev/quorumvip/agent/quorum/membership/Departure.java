@@ -215,6 +215,7 @@ public final class Departure {
         if (waiting) {
             LOG.info("the cluster no longer needs this node's vote");
         }
+        // A node that has applied nothing yet does not know who votes.
         dispensable = consensus.applied().state().founded();
         asking = false;
         done.complete(null);
