@@ -21,7 +21,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.CallId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -224,12 +223,16 @@ final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
      * refuse its vote, and Ratis would not let it lead either.
      */
     private boolean mustBeWrittenFirst(AppendEntriesRequestProto request) {
-        if (request.getEntriesCount() == 0
-                || request.getEntriesList().getLast().getIndex() <= getRaftLog().getFlushIndex()) {
+        if (request.getInitializing()) {
+            // This follower is being added.
             return false;
         }
-        RaftConfiguration group = getServer().getRaftConf();
-        return group.getPreviousPeers().size() == 2 && group.getCurrentPeers().size() == 1;
+        long written = getRaftLog().getFlushIndex();
+        boolean onlyVoter = getServer().getRaftConf().getCurrentPeers().size() == 1;
+        // Ratis appends a configuration before it adopts it, so the entries must be checked too.
+        return request.getEntriesList().stream()
+                .filter(entry -> entry.getIndex() > written)
+                .anyMatch(entry -> onlyVoter || entry.getConfigurationEntry().getPeersCount() == 1);
     }
 
     /** The follower begins a log segment for each term, with two syncs. No timeout would cover any number of them. */

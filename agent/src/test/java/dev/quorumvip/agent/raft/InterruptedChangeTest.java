@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -142,15 +143,46 @@ class InterruptedChangeTest {
         TestPeer stays = opened(TestPeer.founder(1, dir(1)));
         TestPeer leaves = opened(TestPeer.joiner(2, dir(2), stays));
         TestPeer.grow(stays, leaves);
-        stays.disk.delayBy(Duration.ofSeconds(1));
 
-        CompletableFuture<Void> removal = stays.consensus.changeRaftMembers(members(stays));
-        eventually("it has the entry", leaves.consensus::hasLeftGroup);
+        CompletableFuture<Void> removal =
+                writesBeforeSending(stays, leaves, index -> stays.consensus.changeRaftMembers(members(stays)));
 
-        long joint = leaves.consensus.localPeer().division().getRaftConf().getLogEntryIndex();
-        assertThat(logOf(stays).getFlushIndex()).isGreaterThanOrEqualTo(joint);
-        stays.disk.delayBy(Duration.ZERO);
         assertThat(removal).succeedsWithin(TestPeer.LIMIT);
+        eventually("it has left", leaves.consensus::hasLeftGroup);
+    }
+
+    /** Ratis appends the joint configuration before it adopts it, and the sender may run in between. */
+    @TestConcurrently
+    void aRemovalIsWrittenFirstEvenIfTheLeaderHasNotAdoptedItYet() throws Exception {
+        TestPeer stays = opened(TestPeer.founder(1, dir(1)));
+        TestPeer leaves = opened(TestPeer.joiner(2, dir(2), stays));
+        TestPeer.grow(stays, leaves);
+        LogEntryProto.Builder joint = configuration(Has.JOINT, List.of(stays), List.of(stays, leaves)).toBuilder()
+                .setTerm(stays.consensus.localPeer().info().getCurrentTerm());
+
+        CompletableFuture<Long> written = writesBeforeSending(
+                stays,
+                leaves,
+                index -> logOf(stays).appendEntry(joint.setIndex(index).build()));
+
+        assertThat(written).succeedsWithin(TestPeer.LIMIT);
+    }
+
+    /** The next leader begins with the new configuration, but keeps its sender for the removed peer. */
+    @TestConcurrently
+    void theNextLeaderSendsARemovedPeerOnlyWhatItHasWritten() throws Exception {
+        TestPeer failed = start();
+        TestPeer leaves = start();
+        change(List.of(failed, leaves), List.of(failed));
+        give(failed, Has.JOINT);
+        confirm(leaves, Has.JOINT);
+        awaitTimeout(leaves);
+        stop(failed);
+        TestPeer stays = TestPeer.elect(opened(TestPeer.again(failed, dir(failed.id.value()), TestPeer.TIMING)));
+
+        var proposal = writesBeforeSending(stays, leaves, index -> stays.consensus.propose(List.of(stays.found())));
+
+        assertThat(proposal).succeedsWithin(TestPeer.LIMIT);
     }
 
     @TestConcurrently
@@ -217,6 +249,17 @@ class InterruptedChangeTest {
                 () -> stays.consensus.localPeer().info().getCurrentTerm() > term && stays.leads());
         stays.change(members(stays, leaves));
         completes(stays, leaves);
+    }
+
+    /** Has the leader append an entry while its disk is slow, and checks that the follower does not get it early. */
+    private static <T> T writesBeforeSending(TestPeer leader, TestPeer follower, LongFunction<T> append) {
+        long index = logOf(leader).getNextIndex();
+        leader.disk.delayBy(Duration.ofSeconds(1));
+        T result = append.apply(index);
+        eventually("the follower has the entry", () -> logOf(follower).getNextIndex() > index);
+        assertThat(logOf(leader).getFlushIndex()).isGreaterThanOrEqualTo(index);
+        leader.disk.delayBy(Duration.ZERO);
+        return result;
     }
 
     private void change(List<TestPeer> from, List<TestPeer> to) {
