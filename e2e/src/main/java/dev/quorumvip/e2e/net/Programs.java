@@ -24,47 +24,58 @@ public final class Programs {
     }
 
     /**
-     * Runs a program and answers its output; throws {@link IllegalStateException} with that output on another exit than
-     * 0.
+     * Runs a program and returns its standard output, without the warnings on standard error. For example, {@code ip} warns
+     * while another test creates a namespace.
+     *
+     * @throws IllegalStateException with both streams, if the exit code is not 0
      */
     public static String run(String... command) {
         return run(List.of(command));
     }
 
     public static String run(List<String> command) {
-        Outcome outcome = attempt(command, LIMIT);
-        if (!outcome.succeeded()) {
-            throw new IllegalStateException("'" + String.join(" ", command) + "' ended with " + outcome.exitCode()
-                    + ": " + outcome.output().strip());
+        Ended ended = execute(new ProcessBuilder(command), LIMIT);
+        if (ended.exitCode() != 0) {
+            throw new IllegalStateException("'" + String.join(" ", command) + "' ended with " + ended.exitCode() + ": "
+                    + (ended.output() + ended.errors()).strip());
         }
-        return outcome.output();
+        return ended.output();
     }
 
     /** Runs a program that may fail. One that is still running after {@code limit} is killed and throws. */
     public static Outcome attempt(List<String> command, Duration limit) {
+        Ended ended = execute(new ProcessBuilder(command).redirectErrorStream(true), limit);
+        return new Outcome(List.copyOf(command), ended.exitCode(), ended.output());
+    }
+
+    private record Ended(int exitCode, String output, String errors) {}
+
+    private static Ended execute(ProcessBuilder program, Duration limit) {
+        String command = String.join(" ", program.command());
         try {
-            // A file, not a pipe: a child that outlives the program would hold the pipe open and this thread with it.
+            // Files, not pipes: a child that outlives the program would hold a pipe open and this thread with it.
             Path output = Files.createTempFile("quorumvip-command", ".out");
+            Path errors = Files.createTempFile("quorumvip-command", ".err");
             try {
-                Process process = new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectInput(Path.of("/dev/null").toFile())
+                Process process = program.redirectInput(Path.of("/dev/null").toFile())
                         .redirectOutput(output.toFile())
+                        .redirectError(errors.toFile())
                         .start();
                 if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly().waitFor();
                     throw new IllegalStateException(
-                            "'" + String.join(" ", command) + "' did not end within " + limit + ": " + read(output));
+                            "'" + command + "' did not end within " + limit + ": " + read(output) + read(errors));
                 }
-                return new Outcome(List.copyOf(command), process.exitValue(), read(output));
+                return new Ended(process.exitValue(), read(output), read(errors));
             } finally {
                 Files.delete(output);
+                Files.delete(errors);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot run '" + String.join(" ", command) + "'", e);
+            throw new UncheckedIOException("cannot run '" + command + "'", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while running '" + String.join(" ", command) + "'", e);
+            throw new IllegalStateException("interrupted while running '" + command + "'", e);
         }
     }
 
