@@ -228,6 +228,9 @@ final class EntrySender extends LogAppenderBase implements RaftTimeouts.Sender {
             return false;
         }
         long written = getRaftLog().getFlushIndex();
+        if (request.getEntriesCount() == 0 || request.getEntriesList().getLast().getIndex() <= written) {
+            return false;
+        }
         boolean onlyVoter = getServer().getRaftConf().getCurrentPeers().size() == 1;
         // Ratis appends a configuration before it adopts it, so the entries must be checked too.
         return request.getEntriesList().stream()
