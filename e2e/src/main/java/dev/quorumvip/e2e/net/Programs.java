@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs programs to their end. */
 public final class Programs {
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Path NULL_DEVICE = Path.of("/dev/null");
 
     private Programs() {}
 
@@ -55,9 +56,10 @@ public final class Programs {
         try {
             // Files, not pipes: a child that outlives the program would hold a pipe open and this thread with it.
             Path output = Files.createTempFile("quorumvip-command", ".out");
-            Path errors = Files.createTempFile("quorumvip-command", ".err");
+            Path errors =
+                    program.redirectErrorStream() ? NULL_DEVICE : Files.createTempFile("quorumvip-command", ".err");
             try {
-                Process process = program.redirectInput(Path.of("/dev/null").toFile())
+                Process process = program.redirectInput(NULL_DEVICE.toFile())
                         .redirectOutput(output.toFile())
                         .redirectError(errors.toFile())
                         .start();
@@ -69,7 +71,9 @@ public final class Programs {
                 return new Ended(process.exitValue(), read(output), read(errors));
             } finally {
                 Files.delete(output);
-                Files.delete(errors);
+                if (!errors.equals(NULL_DEVICE)) {
+                    Files.delete(errors);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run '" + command + "'", e);
