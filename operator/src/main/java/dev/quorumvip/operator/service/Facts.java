@@ -232,4 +232,9 @@ final class Facts {
                 .map(Instant::parse)
                 .orElse(Instant.EPOCH);
     }
+
+    /** Resource versions of one kind can be compared as numbers. */
+    static long version(HasMetadata object) {
+        return Long.parseLong(object.getMetadata().getResourceVersion());
+    }
 }

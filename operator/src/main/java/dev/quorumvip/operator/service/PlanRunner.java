@@ -71,6 +71,7 @@ final class PlanRunner implements AutoCloseable {
     private final Consumer<VirtualIP> written;
     private final Runnable progress;
     private final Attempts attempts;
+    private final WrittenServices services;
     private final Semaphore turns = new Semaphore(WRITES_AT_ONCE);
     private final Semaphore retries = new Semaphore(RETRIES_AT_ONCE);
     private final Map<ServiceKey, Set<String>> complaints = new ConcurrentHashMap<>();
@@ -103,12 +104,14 @@ final class PlanRunner implements AutoCloseable {
         this.written = written;
         this.progress = progress;
         this.attempts = new Attempts(nanos);
+        this.services = new WrittenServices(nanos);
     }
 
     /** Returns when all was tried once; says when to look again if nothing changes. */
     Duration run(ServicePlanner.Plan plan, ServiceSnapshot sight) throws InterruptedException {
         complaints.keySet().retainAll(plan.steps().keySet());
         attempts.forgetOld();
+        services.forgetSeen(sight);
         List<Callable<Duration>> work = new ArrayList<>();
         plan.steps().forEach((key, steps) -> work.add(() -> inTurn(key.toString(), () -> carryOut(key, sight, steps))));
         plan.uses()
@@ -167,6 +170,9 @@ final class PlanRunner implements AutoCloseable {
      * is to be.
      */
     private Duration carryOut(ServiceKey key, ServiceSnapshot sight, List<ServiceStep> steps) {
+        if (services.isStale(key)) {
+            return SOON;
+        }
         String version = sight.service(key)
                 .map(service -> service.getMetadata().getResourceVersion())
                 .orElse("");
@@ -240,16 +246,18 @@ final class PlanRunner implements AutoCloseable {
     private void carryOut(ServiceKey key, ServiceSnapshot sight, ServiceStep step) {
         Optional<Service> service = sight.service(key);
         switch (step) {
-            case ServiceStep.Hold() -> writes.hold(service.orElseThrow(), true);
-            case ServiceStep.Release() -> writes.hold(service.orElseThrow(), false);
-            case ServiceStep.Show(List<String> addresses) -> writes.show(service.orElseThrow(), addresses);
+            case ServiceStep.Hold() -> services.add(writes.hold(service.orElseThrow(), true));
+            case ServiceStep.Release() -> services.add(writes.hold(service.orElseThrow(), false));
+            case ServiceStep.Show(List<String> addresses) ->
+                services.add(writes.show(service.orElseThrow(), addresses));
             case ServiceStep.Create(ServiceKey owner, List<String> pools, VirtualIPSpec spec) ->
                 written.accept(writes.create(owner, pools, spec));
             case ServiceStep.Change(String vip, List<String> pools, VirtualIPSpec spec) ->
                 written.accept(writes.change(sight.vip(vip).orElseThrow(), pools, spec));
             case ServiceStep.RecordSharing(String vip, String sharedBy) ->
                 written.accept(writes.recordSharing(sight.vip(vip).orElseThrow(), sharedBy));
-            case ServiceStep.Remember(List<String> addresses) -> writes.remember(service.orElseThrow(), addresses);
+            case ServiceStep.Remember(List<String> addresses) ->
+                services.add(writes.remember(service.orElseThrow(), addresses));
             case ServiceStep.Delete(String vip) -> delete(key, sight, vip, "deleting the Service's VirtualIP");
             case ServiceStep.Collect(String vip) -> {
                 if (!writes.isOurs(key)) {

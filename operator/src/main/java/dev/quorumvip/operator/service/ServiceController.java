@@ -191,8 +191,8 @@ public final class ServiceController extends Loop {
 
     /**
      * Waits briefly until the informer has seen every written VirtualIP. Returns false on a timeout, for example
-     * without an API server. A stale Service or pool is harmless, because a repeated write changes nothing or is
-     * refused.
+     * without an API server. A stale Service delays only its own steps ({@link WrittenServices}), and a write to a
+     * stale pool is refused.
      */
     private boolean hasAllComeBack() throws InterruptedException {
         long begun = nanos.getAsLong();

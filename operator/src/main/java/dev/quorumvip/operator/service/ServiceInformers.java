@@ -155,12 +155,7 @@ final class ServiceInformers implements AutoCloseable {
     /** Whether what is known here is at least as new as this VirtualIP that the API server gave back. */
     boolean hasSeen(VirtualIP written) {
         VirtualIP known = vips.getStore().getByKey(written.getMetadata().getName());
-        return known != null && version(known) >= version(written);
-    }
-
-    /** Kubernetes lets versions of one kind be compared as numbers. */
-    private static long version(VirtualIP vip) {
-        return Long.parseLong(vip.getMetadata().getResourceVersion());
+        return known != null && Facts.version(known) >= Facts.version(written);
     }
 
     @Override

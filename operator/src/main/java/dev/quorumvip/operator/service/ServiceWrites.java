@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +26,8 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
      * Puts our finalizer on, or removes it. The list is written as a whole, so it is refused with 409 if somebody else has
      * changed the Service since it was read.
      */
-    void hold(Service service, boolean held) {
+    @Nullable
+    Service hold(Service service, boolean held) {
         List<String> finalizers = new ArrayList<>(service.getMetadata().getFinalizers());
         finalizers.removeIf(Marks.FINALIZER::equals);
         if (held) {
@@ -38,15 +40,15 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
             operations.add(
                     Map.of("op", "remove", "path", "/metadata/annotations/" + Marks.ASSIGNED.replace("/", "~1")));
         }
-        resource(Facts.key(service)).patch(JSON_PATCH, json(operations.toArray()));
+        return resource(Facts.key(service)).patch(JSON_PATCH, json(operations.toArray()));
     }
 
     /** Records its addresses in its annotation; refused with 409 if the Service has changed since it was read. */
-    void remember(Service service, List<String> addresses) {
+    Service remember(Service service, List<String> addresses) {
         Map<String, String> annotations = new HashMap<>(service.getMetadata().getAnnotations());
         annotations.put(Marks.ASSIGNED, String.join(",", addresses));
         String version = service.getMetadata().getResourceVersion();
-        client.resource(service)
+        return client.resource(service)
                 .patch(
                         JSON_PATCH,
                         json(put("/metadata/resourceVersion", version), put("/metadata/annotations", annotations)));
@@ -62,17 +64,18 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
     }
 
     /** Has its status show these addresses, to which kube-proxy then takes traffic. */
-    void show(Service service, List<String> addresses) {
+    Service show(Service service, List<String> addresses) {
         // VIP is the mode of traffic that reaches a node with the address as its destination.
         List<Map<String, String>> ingress =
                 addresses.stream().map(ip -> Map.of("ip", ip, "ipMode", "VIP")).toList();
-        resource(Facts.key(service))
+        Service reply = resource(Facts.key(service))
                 .subresource("status")
                 .patch(JSON_PATCH, json(put("/status/loadBalancer", Map.of("ingress", ingress))));
         LOG.atInfo()
                 .addKeyValue("service", Facts.key(service))
                 .addKeyValue("addresses", addresses)
                 .log("updated the addresses in the Service's status");
+        return reply;
     }
 
     private ServiceResource<Service> resource(ServiceKey key) {

@@ -373,7 +373,7 @@ class ServiceControllerTest {
             Thread.sleep(2_000);
             return server.getRequestCount() == before;
         });
-        // Three writes, a read before each patch, an Event, the test's own request, and two for the fake agents.
+        // Ten for each Service: four writes, two reads before patches, an Event, one of the test and two of the agents.
         assertThat(server.getRequestCount() - polls.get()).isLessThan(many * 11);
     }
 }
