@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +52,7 @@ class ServiceControllerTest {
 
     private final AtomicBoolean mandate = new AtomicBoolean(true);
     private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    private volatile LongSupplier nanos = System::nanoTime;
     private KubernetesClient client;
     private KubernetesMockServer server;
     private EventPoster poster;
@@ -115,7 +117,7 @@ class ServiceControllerTest {
                 () -> new Surroundings(Map.of(), List.of(), Map.of()),
                 () -> List.of("10.244.0.0/24"),
                 mandate::get,
-                System::nanoTime,
+                () -> nanos.getAsLong(),
                 InstantSource.system(),
                 metrics);
         keeper.start();
@@ -351,6 +353,9 @@ class ServiceControllerTest {
 
     @Test
     void servesManyServicesWithAFewRequestsEachAndIsQuietThen() {
+        // Stops the clock. Otherwise, each VirtualIP that the fake agents acknowledge late would cause two more Events.
+        long now = System.nanoTime();
+        nanos = () -> now;
         int many = 150;
         pool("main", "10.0.0.0/16");
         IntStream.range(0, many).forEach(i -> service("s" + i));
