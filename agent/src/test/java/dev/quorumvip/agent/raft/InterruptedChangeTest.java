@@ -158,7 +158,7 @@ class InterruptedChangeTest {
         TestPeer leaves = opened(TestPeer.joiner(2, dir(2), stays));
         TestPeer.grow(stays, leaves);
         LogEntryProto.Builder joint = configuration(Has.JOINT, List.of(stays), List.of(stays, leaves)).toBuilder()
-                .setTerm(stays.consensus.localPeer().info().getCurrentTerm());
+                .setTerm(termOf(stays));
 
         CompletableFuture<Long> written = writesBeforeSending(
                 stays,
@@ -173,11 +173,7 @@ class InterruptedChangeTest {
     void theNextLeaderSendsARemovedPeerOnlyWhatItHasWritten() throws Exception {
         TestPeer failed = start();
         TestPeer leaves = start();
-        change(List.of(failed, leaves), List.of(failed));
-        give(failed, Has.JOINT);
-        confirm(leaves, Has.JOINT);
-        awaitTimeout(leaves);
-        stop(failed);
+        failDuringRemoval(failed, leaves);
         TestPeer stays = TestPeer.elect(opened(TestPeer.again(failed, dir(failed.id.value()), TestPeer.TIMING)));
 
         var proposal = writesBeforeSending(stays, leaves, index -> stays.consensus.propose(List.of(stays.found())));
@@ -228,27 +224,54 @@ class InterruptedChangeTest {
     }
 
     @TestConcurrently
+    void theNextLeaderBeginsANewTermIfItsSenderForARemovedPeerBlocksAChange() throws Exception {
+        TestPeer failed = start();
+        TestPeer leaves = start();
+        failDuringRemoval(failed, leaves);
+        TestPeer stays = opened(TestPeer.again(failed, dir(failed.id.value())));
+
+        long term = failsToAddAgain(stays, leaves);
+
+        eventually("it leads in a new term", () -> termOf(stays) > term && stays.leads());
+    }
+
+    /** The leader has no timeouts here, because a follower that stalls would make it step down during the change. */
+    @TestConcurrently
     void aPeerIsAddedAgainAfterTheNextLeaderHasCompletedItsRemoval() throws Exception {
         TestPeer failed = start();
         TestPeer leaves = start();
-        change(List.of(failed, leaves), List.of(failed));
-        give(failed, Has.JOINT);
-        confirm(leaves, Has.JOINT);
-        TestPeer stays = restart(failed);
-        completes(stays);
-        long term = stays.consensus.localPeer().info().getCurrentTerm();
+        failDuringRemoval(failed, leaves);
+        TestPeer stays = TestPeer.elect(opened(TestPeer.again(failed, dir(failed.id.value()), TestPeer.TIMING)));
+        long term = failsToAddAgain(stays, leaves);
+        eventually("it leads in a new term", () -> termOf(TestPeer.elect(stays)) > term);
 
+        stays.change(members(stays, leaves));
+
+        completes(stays, leaves);
+    }
+
+    private void failDuringRemoval(TestPeer leader, TestPeer leaves) throws Exception {
+        change(List.of(leader, leaves), List.of(leader));
+        give(leader, Has.JOINT);
+        confirm(leaves, Has.JOINT);
+        awaitTimeout(leaves);
+        stop(leader);
+    }
+
+    /** Waits until the removal is complete, and tries to undo it. Returns the term in which that failed. */
+    private long failsToAddAgain(TestPeer stays, TestPeer leaves) {
+        completes(stays);
+        long term = termOf(stays);
         assertThat(stays.consensus.changeRaftMembers(members(stays, leaves)))
                 .as("Ratis has kept its sender for the removed peer")
                 .failsWithin(TestPeer.LIMIT)
                 .withThrowableThat()
                 .withMessageContaining("Found duplicated element");
+        return term;
+    }
 
-        eventually(
-                "it leads in a new term",
-                () -> stays.consensus.localPeer().info().getCurrentTerm() > term && stays.leads());
-        stays.change(members(stays, leaves));
-        completes(stays, leaves);
+    private static long termOf(TestPeer peer) {
+        return peer.consensus.localPeer().info().getCurrentTerm();
     }
 
     /** Has the leader append an entry while its disk is slow, and checks that the follower does not get it early. */
