@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.quorumvip</groupId>
   <artifactId>quorum-vip</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>quorum-vip</name>
   <description>A virtual IP that is on exactly one of a set of Linux machines, and never on two</description>
@@ -17,6 +17,8 @@
   <modules>
     <module>agent-api</module>
     <module>agent</module>
+    <module>elect</module>
+    <module>cli</module>
     <module>kube-testing</module>
     <module>crds</module>
     <module>operator</module>
@@ -125,6 +127,16 @@
       <dependency>
         <groupId>dev.quorumvip</groupId>
         <artifactId>agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorumvip</groupId>
+        <artifactId>elect</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorumvip</groupId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

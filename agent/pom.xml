@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.quorumvip</groupId>
     <artifactId>quorum-vip</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>agent</artifactId>
   <name>quorum-vip agent</name>
@@ -76,11 +76,6 @@
       <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>
@@ -93,6 +88,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -119,72 +115,24 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- What 'quorumvip manifest systemd' prints. -->
-      <resource>
-        <directory>../packaging</directory>
-        <includes>
-          <include>quorumvip.service</include>
-        </includes>
-        <targetPath>dev/quorumvip/agent/cli/manifest</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifest>
-              <mainClass>dev.quorumvip.agent.cli.QuorumVip</mainClass>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
             <manifestEntries>
+              <!-- What AgentVersion reads. -->
               <Implementation-Version>${build.id}</Implementation-Version>
-              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>runtime-jars</id>
-            <phase>package</phase>
+            <id>shared-fakes</id>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <excludeArtifactIds>${unused.jars}</excludeArtifactIds>
-            </configuration>
-          </execution>
-          <!-- JnaLibrary finds these files, so that the agent needs no temporary directory. -->
-          <execution>
-            <id>native-libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>jna</includeArtifactIds>
-              <includes>com/sun/jna/linux-*/libjnidispatch.so</includes>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <!-- If lib is deleted, they are unpacked again. -->
-              <markersDirectory>${project.build.directory}/lib</markersDirectory>
-              <fileMappers>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>.*/linux-(.+)/.*</pattern>
-                  <replacement>libjnidispatch-$1.so</replacement>
-                </fileMapper>
-              </fileMappers>
-            </configuration>
           </execution>
         </executions>
       </plugin>

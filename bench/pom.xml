@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.quorumvip</groupId>
     <artifactId>quorum-vip</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>bench</artifactId>
   <name>quorum-vip benchmarks</name>
@@ -33,9 +33,6 @@
             <quorumvip.home>${project.basedir}/..</quorumvip.home>
             <junit.jupiter.execution.timeout.default>8 m</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
-          <environmentVariables>
-            <JAVA_OPTS>-Dquorumvip.warm-up=off</JAVA_OPTS>
-          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

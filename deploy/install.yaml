@@ -17,7 +17,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 automountServiceAccountToken: false
 ---
 # Source: quorum-vip/templates/operator-rbac.yaml
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
   annotations:
     helm.sh/resource-policy: keep
 automountServiceAccountToken: false
@@ -90,8 +90,9 @@ spec:
               addresses:
                 description: "The addresses of the pool. Each entry is a CIDR, such\
                   \ as 192.0.2.96/28 or 2001:db8:0:1::/64, or a range, such as 192.0.2.100-192.0.2.120.\
-                  \ The network and broadcast addresses of a CIDR are not assigned.\
-                  \ Every address of a range can be assigned."
+                  \ The first and last addresses of a CIDR are assigned only to a\
+                  \ Service that already shows or requests them. Every address of\
+                  \ a range can be assigned."
                 items:
                   maxLength: 79
                   type: "string"
@@ -155,9 +156,39 @@ spec:
                   \ false, a Service must request the pool or one of its addresses\
                   \ with an annotation."
                 type: "boolean"
+              confineNamespaces:
+                default: false
+                description: "If true, the namespaces that this pool selects may use\
+                  \ only pools that select them by name or by label. They get no address\
+                  \ from a pool for all namespaces, even if this pool is full."
+                type: "boolean"
+              namespaceSelector:
+                additionalProperties:
+                  maxLength: 63
+                  type: "string"
+                description: "Services in namespaces with all of these labels may\
+                  \ use the pool, in addition to those in serviceNamespaces."
+                maxProperties: 16
+                type: "object"
+                x-kubernetes-validations:
+                - message: "each key must be a label key, such as zone or example.com/zone;\
+                    \ use letters, digits, '-', '_' and '.', and start and end with\
+                    \ a letter or digit"
+                  rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
+                - message: "each value must be a label value of up to 63 letters,\
+                    \ digits, '-', '_' and '.', and must start and end with a letter\
+                    \ or digit"
+                  rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              priority:
+                default: 0
+                description: "Pools with a higher priority assign addresses first.\
+                  \ Among equals, restricted pools come first."
+                maximum: 1000000.0
+                minimum: -1000000.0
+                type: "integer"
               serviceNamespaces:
                 description: "The namespaces whose Services may use the pool. Default:\
-                  \ all namespaces."
+                  \ all namespaces, unless namespaceSelector is set."
                 items:
                   maxLength: 63
                   type: "string"
@@ -185,6 +216,12 @@ spec:
                     \ digits, '-', '_' and '.', and must start and end with a letter\
                     \ or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              shareAcrossNamespaces:
+                default: false
+                description: "If true, Services in different namespaces can share\
+                  \ an address of this pool. They must request the same address, and\
+                  \ have the same value in the annotation quorumvip.io/allow-shared-ip."
+                type: "boolean"
               template:
                 default:
                   interfaceBySubnet: false
@@ -893,6 +930,13 @@ spec:
             required:
             - "addresses"
             type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".confineNamespaces"
+              message: "requires serviceNamespaces or namespaceSelector"
+              reason: "FieldValueForbidden"
+              rule: "!self.confineNamespaces || (has(self.serviceNamespaces) && size(self.serviceNamespaces)\
+                \ > 0) || (has(self.namespaceSelector) && size(self.namespaceSelector)\
+                \ > 0)"
           status:
             description: "The observed usage of the pool."
             properties:
@@ -1053,8 +1097,7 @@ spec:
               addresses:
                 description: "A list of 1 to 64 addresses with their prefix lengths,\
                   \ such as 192.0.2.5/24 or 2001:db8::5/64. All addresses are always\
-                  \ on the same node. More than 8 addresses require agents of version\
-                  \ 0.3.0 or later."
+                  \ on the same node."
                 items:
                   maxLength: 49
                   type: "string"
@@ -2071,7 +2114,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
   - apiGroups: [""]
     resources: [namespaces]
@@ -2087,7 +2130,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
   # The virtual IPs: what is wanted is read, the finalizer is put on and taken off; those of Services are made and deleted.
   - apiGroups: [quorumvip.io]
@@ -2107,6 +2150,10 @@ rules:
   - apiGroups: [""]
     resources: [services/status]
     verbs: [patch]
+  # Pools select namespaces by their labels.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [list, watch]
   # Where the Pods are that leave with their Service's address.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
@@ -2131,13 +2178,29 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
   annotations:
     helm.sh/resource-policy: keep
 rules:
   - apiGroups: [quorumvip.io]
     resources: [virtualips/status]
     verbs: [patch]
+---
+# Source: quorum-vip/templates/reader-rbac.yaml
+# Bind this role with a ClusterRoleBinding. It is not aggregated to `view`, because health checks may contain credentials.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorum-vip-reader
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: reader
+    app.kubernetes.io/version: "0.6.0"
+rules:
+  - apiGroups: [quorumvip.io]
+    resources: [virtualips, virtualippools]
+    verbs: [get, list, watch]
 ---
 # Source: quorum-vip/templates/agent-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2148,7 +2211,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2167,7 +2230,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2186,7 +2249,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
   annotations:
     helm.sh/resource-policy: keep
 roleRef:
@@ -2208,7 +2271,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
   - apiGroups: [""]
     resources: [configmaps]
@@ -2225,7 +2288,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
   # Where the agents are.
   - apiGroups: [""]
@@ -2278,7 +2341,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
   - apiGroups: [""]
     resources: [pods]
@@ -2299,7 +2362,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2319,7 +2382,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2339,7 +2402,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2359,7 +2422,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: agent
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   selector:
     matchLabels:
@@ -2377,7 +2440,7 @@ spec:
         app.kubernetes.io/name: quorum-vip
         app.kubernetes.io/instance: quorum-vip
         app.kubernetes.io/component: agent
-        app.kubernetes.io/version: "0.5.0"
+        app.kubernetes.io/version: "0.6.0"
       annotations:
         kubectl.kubernetes.io/default-container: agent
     spec:
@@ -2412,7 +2475,7 @@ spec:
       initContainers:
         # Sets aside the data of another Kubernetes cluster, and makes the agent the directory's owner.
         - name: data-directory
-          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.6.0
           imagePullPolicy: IfNotPresent
           command: [/opt/quorumvip/bin/quorumvip-operator, prepare-data, --data-dir, /var/lib/quorumvip, --namespace, "quorum-vip"]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -2439,7 +2502,7 @@ spec:
               readOnly: true
       containers:
         - name: agent
-          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.6.0
           imagePullPolicy: IfNotPresent
           args: [start]
           # The operator shows the last line in the status of each VirtualIP that the failure affects.
@@ -2469,6 +2532,8 @@ spec:
             # The operator says who founds the cluster and who joins it.
             - name: QUORUMVIP_AWAIT_FOUNDING
               value: "true"
+            - name: QUORUMVIP_DOWNGRADE_WINDOW
+              value: "24h"
             - name: QUORUMVIP_MAX_VOTERS
               value: "5"
             - name: QUORUMVIP_ZONE_LABEL
@@ -2558,7 +2623,7 @@ spec:
             - name: tls
               mountPath: /etc/quorumvip/tls
               readOnly: true
-            # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
+            # For programs that the agent runs.
             - name: tmp
               mountPath: /tmp
       volumes:
@@ -2606,7 +2671,7 @@ metadata:
     app.kubernetes.io/name: quorum-vip
     app.kubernetes.io/instance: quorum-vip
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   replicas: 2
   selector:
@@ -2620,7 +2685,7 @@ spec:
         app.kubernetes.io/name: quorum-vip
         app.kubernetes.io/instance: quorum-vip
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.5.0"
+        app.kubernetes.io/version: "0.6.0"
     spec:
       serviceAccountName: quorum-vip-operator
       automountServiceAccountToken: true
@@ -2632,6 +2697,10 @@ spec:
       tolerations:
         - effect: NoSchedule
           key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - key: CriticalAddonsOnly
+          operator: Exists
+        - key: node-role.kubernetes.io/etcd
           operator: Exists
         - effect: NoExecute
           key: node.kubernetes.io/not-ready
@@ -2661,7 +2730,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+          image: ghcr.io/quorum-vip/quorum-vip:0.6.0
           imagePullPolicy: IfNotPresent
           command: [/opt/quorumvip/bin/quorumvip-operator]
           env:
@@ -2762,12 +2831,16 @@ spec:
           emptyDir:
             sizeLimit: 64Mi
 ---
-# kubectl delete removes the operator at once, so nothing would finalize the VirtualIPs or correct their status. This policy refuses
-# the uninstallation while one exists. It comes last, because no policy can prevent its own deletion.
+# Source: quorum-vip/templates/uninstall-guard.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: quorum-vip-uninstall
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: uninstall-guard
+    app.kubernetes.io/version: "0.6.0"
 spec:
   failurePolicy: Ignore
   paramKind:
@@ -2776,9 +2849,7 @@ spec:
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
-    objectSelector:
-      matchLabels:
-        app.kubernetes.io/name: quorum-vip
+    objectSelector: {}
     resourceRules:
       - apiGroups: ["", apiextensions.k8s.io, apps, rbac.authorization.k8s.io]
         apiVersions: [v1]
@@ -2788,17 +2859,62 @@ spec:
   validations:
     - expression: "!('quorumvip.io/off-the-wire' in params.metadata.?finalizers.orValue([]))"
       messageExpression: >-
-        'the VirtualIP ' + params.metadata.name + ' still exists. Delete the Services that use quorum-vip, run "kubectl delete
-        virtualips --all", and then repeat this command. To keep quorum-vip instead, apply install.yaml again'
+        'the VirtualIP ' + params.metadata.name + ' still exists. Delete or migrate the Services that use quorum-vip, run "kubectl
+        delete virtualips --all", and then repeat this command. To keep quorum-vip after "kubectl delete -f", apply the file again'
       reason: Forbidden
 ---
+# Source: quorum-vip/templates/uninstall-guard.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: quorum-vip-uninstall
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: uninstall-guard
+    app.kubernetes.io/version: "0.6.0"
 spec:
   policyName: quorum-vip-uninstall
   validationActions: [Deny]
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector:
+      matchExpressions:
+        - key: app.kubernetes.io/name
+          operator: In
+          values: ["quorum-vip"]
+        - key: app.kubernetes.io/component
+          operator: NotIn
+          values: [reader]
+---
+# Source: quorum-vip/templates/uninstall-guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorum-vip-uninstall-namespace
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: uninstall-guard
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  policyName: quorum-vip-uninstall
+  validationActions: [Deny]
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector:
+      matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: In
+          values: ["quorum-vip"]
+        - key: app.kubernetes.io/component
+          operator: NotIn
+          values: [reader]

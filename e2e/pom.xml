@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.quorumvip</groupId>
     <artifactId>quorum-vip</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>e2e</artifactId>
   <name>quorum-vip end-to-end tests</name>
@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorumvip</groupId>
-      <artifactId>agent</artifactId>
+      <artifactId>cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.quorumvip</groupId>
@@ -59,15 +59,20 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <quorumvip.home>${project.basedir}/..</quorumvip.home>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
             <quorumvip.home>${project.basedir}/..</quorumvip.home>
           </systemPropertyVariables>
-          <environmentVariables>
-            <!-- Of the agents. Most live for seconds, and their warm-up would take more of the processor than all they do. -->
-            <JAVA_OPTS>-Dquorumvip.warm-up=off</JAVA_OPTS>
-          </environmentVariables>
           <properties>
             <!-- A thread for each class. ClassScheduler decides when it begins. -->
             <configurationParameters>
@@ -88,7 +93,7 @@
           <skip>${skipITs}</skip>
           <executable>${project.basedir}/../bin/lib/make-aot-cache</executable>
           <arguments>
-            <argument>${project.basedir}/../agent/target/lib/quorumvip.aot</argument>
+            <argument>${project.basedir}/../cli/target/lib/quorumvip.aot</argument>
           </arguments>
           <environmentVariables>
             <JAVA_HOME>${java.home}</JAVA_HOME>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.quorumvip</groupId>
     <artifactId>quorum-vip</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>kube-testing</artifactId>
   <name>quorum-vip test fixture: a Kubernetes API server</name>

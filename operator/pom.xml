@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.quorumvip</groupId>
     <artifactId>quorum-vip</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>operator</artifactId>
   <name>quorum-vip operator</name>
@@ -95,7 +95,7 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>dev.quorumvip.operator.Operator</mainClass>
+              <mainClass>dev.quorumvip.operator.cli.Operator</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>

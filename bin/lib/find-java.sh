@@ -25,8 +25,8 @@ class_path() {
     for library in "$2"/*.jar; do
         case ${library##*/} in
             "$own") ;;
-            agent-api-"${own#*-}" | crds-"${own#*-}") printf ':%s' "$library" ;;
-            agent-[0-9]*.jar | agent-api-[0-9]*.jar | crds-[0-9]*.jar) ;;
+            agent-"${own#*-}" | agent-api-"${own#*-}" | elect-"${own#*-}" | crds-"${own#*-}") printf ':%s' "$library" ;;
+            agent-[0-9]*.jar | agent-api-[0-9]*.jar | elect-[0-9]*.jar | cli-[0-9]*.jar | crds-[0-9]*.jar) ;;
             *) printf ':%s' "$library" ;;
         esac
     done

@@ -74,7 +74,7 @@ lay_out_jars() {
         cp "$ROOT/$module/target/$module-$(project_version).jar" "$ROOT/$module"/target/lib/*.jar "$program/lib/"
     done
     [[ $arch == amd64 ]] || jna_arch=aarch64
-    cp "$ROOT/agent/target/lib/libjnidispatch-$jna_arch.so" "$program/lib/"
+    cp "$ROOT/cli/target/lib/libjnidispatch-$jna_arch.so" "$program/lib/"
     cp "$ROOT"/packaging/*.jvm "$program/etc/"
     cp "$ROOT/LICENSE" "$program/"
 }

@@ -40,10 +40,15 @@ in_release() {
     ) 3> "$former.lock"
 }
 
+# Prints the module of 'former' that its launcher starts.
+launched_module() {
+    if [[ -d $former/cli ]]; then echo cli; else echo agent; fi
+}
+
 compile_release() {
     find "$former" -mindepth 1 -delete &&
         git -C "$ROOT" archive "${former##*/}" | tar --extract &&
-        bin/build --projects agent,operator --also-make -Daot.skip=true -Dspotless.check.skip=true &&
+        bin/build --projects "$(launched_module),operator" --also-make -Daot.skip=true -Dspotless.check.skip=true &&
         touch unmodified
 }
 
@@ -60,8 +65,9 @@ build_release() {
 
 # build_release_cache VERSION-OR-COMMIT : builds the release and its ahead-of-time cache. A missing cache is not an error.
 build_release_cache() {
-    local cache=agent/target/lib/quorumvip.aot
+    local cache
     build_release "$1"
+    cache=$(launched_module)/target/lib/quorumvip.aot
     in_release "$cache" bin/lib/make-aot-cache "$former/$cache" || true
     [[ -e $former/$cache ]] || say "$1 has no ahead-of-time cache; see $former.log"
 }

@@ -254,7 +254,7 @@ check_what_was_not() {
 make_aot_cache() {
     need_network_tools
     say "writing the ahead-of-time cache"
-    "$ROOT/bin/lib/make-aot-cache" "$ROOT/agent/target/lib/quorumvip.aot"
+    "$ROOT/bin/lib/make-aot-cache" "$ROOT/cli/target/lib/quorumvip.aot"
 }
 
 # Installs the runtime dependencies of agents and network namespaces.

@@ -31,6 +31,8 @@ agent:
   maxVoters: 5
   # Whether a stopping agent counts as drained. The cluster then cannot start without the node that stopped last.
   drainOnStop: false
+  # How long `helm rollback` remains possible after an upgrade. New features are enabled only afterwards.
+  downgradeWindow: 24h
   # The node label for spreading founders and voters across zones.
   zoneLabel: topology.kubernetes.io/zone
   # Whether health checks may run programs in the agent's container. The container has no shell.
@@ -77,8 +79,8 @@ operator:
   founders: 3
   # Whether anyone who may annotate the read-only VirtualIP of a control plane's static Pods can move that address.
   moveControlPlane: false
-  # Set to true if the Pod network needs a virtual IP to start. Each replica then needs its own node, so set replicas to
-  # 1 in a single-node cluster.
+  # Set to true if the Pod network needs a virtual IP to start. The operator then also tolerates nodes that are not ready.
+  # Each replica needs its own node, so set replicas to 1 in a single-node cluster.
   hostNetwork: false
   httpPort: 8080
   logFormat: json
@@ -89,6 +91,11 @@ operator:
     - key: node-role.kubernetes.io/control-plane
       operator: Exists
       effect: NoSchedule
+    # The servers of RKE2 and k3s may have these two taints.
+    - key: CriticalAddonsOnly
+      operator: Exists
+    - key: node-role.kubernetes.io/etcd
+      operator: Exists
     - key: node.kubernetes.io/not-ready
       operator: Exists
       effect: NoExecute
@@ -125,6 +132,9 @@ pools: {}
 # Whether helm template prints the CRDs. Set it to false if your tool adds the directory crds/ itself and rejects duplicates.
 # Kustomize with includeCRDs is such a tool.
 renderCrds: true
+
+# Whether an admission policy refuses to uninstall the release, or to delete its namespace, while a VirtualIP exists.
+uninstallGuard: true
 
 # Services of type LoadBalancer.
 services:

@@ -28,7 +28,7 @@ spec:
   initContainers:
     # Finds this machine's address, and derives the agents' secret and certificates from kubeadm's pki/sa.key.
     - name: prepare
-      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.6.0
       imagePullPolicy: IfNotPresent
       command: [/opt/quorumvip/bin/quorumvip-operator, prepare, --data-dir, /var/lib/quorumvip, --run-dir, /run/quorumvip-control-plane]
       env:
@@ -80,7 +80,7 @@ spec:
         - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
   containers:
     - name: agent
-      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.6.0
       imagePullPolicy: IfNotPresent
       args: [start, --config, /run/quorumvip-control-plane/quorumvip.yaml]
       env:
@@ -125,11 +125,11 @@ spec:
       volumeMounts:
         - {name: data, mountPath: /var/lib/quorumvip}
         - {name: config, mountPath: /run/quorumvip-control-plane, readOnly: true}
-        # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
+        # For programs that the agent runs.
         - {name: tmp, mountPath: /tmp}
     # Founds or joins the cluster, removes the members of deleted Nodes, and renews credentials. Serving and failover do not need it.
     - name: membership
-      image: ghcr.io/quorum-vip/quorum-vip:0.5.0
+      image: ghcr.io/quorum-vip/quorum-vip:0.6.0
       imagePullPolicy: IfNotPresent
       command: [/opt/quorumvip/bin/quorumvip-operator, membership, --data-dir, /var/lib/quorumvip, --run-dir, /run/quorumvip-control-plane]
       env:

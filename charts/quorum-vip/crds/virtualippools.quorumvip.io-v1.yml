@@ -52,8 +52,9 @@ spec:
               addresses:
                 description: "The addresses of the pool. Each entry is a CIDR, such\
                   \ as 192.0.2.96/28 or 2001:db8:0:1::/64, or a range, such as 192.0.2.100-192.0.2.120.\
-                  \ The network and broadcast addresses of a CIDR are not assigned.\
-                  \ Every address of a range can be assigned."
+                  \ The first and last addresses of a CIDR are assigned only to a\
+                  \ Service that already shows or requests them. Every address of\
+                  \ a range can be assigned."
                 items:
                   maxLength: 79
                   type: "string"
@@ -117,9 +118,39 @@ spec:
                   \ false, a Service must request the pool or one of its addresses\
                   \ with an annotation."
                 type: "boolean"
+              confineNamespaces:
+                default: false
+                description: "If true, the namespaces that this pool selects may use\
+                  \ only pools that select them by name or by label. They get no address\
+                  \ from a pool for all namespaces, even if this pool is full."
+                type: "boolean"
+              namespaceSelector:
+                additionalProperties:
+                  maxLength: 63
+                  type: "string"
+                description: "Services in namespaces with all of these labels may\
+                  \ use the pool, in addition to those in serviceNamespaces."
+                maxProperties: 16
+                type: "object"
+                x-kubernetes-validations:
+                - message: "each key must be a label key, such as zone or example.com/zone;\
+                    \ use letters, digits, '-', '_' and '.', and start and end with\
+                    \ a letter or digit"
+                  rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
+                - message: "each value must be a label value of up to 63 letters,\
+                    \ digits, '-', '_' and '.', and must start and end with a letter\
+                    \ or digit"
+                  rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              priority:
+                default: 0
+                description: "Pools with a higher priority assign addresses first.\
+                  \ Among equals, restricted pools come first."
+                maximum: 1000000.0
+                minimum: -1000000.0
+                type: "integer"
               serviceNamespaces:
                 description: "The namespaces whose Services may use the pool. Default:\
-                  \ all namespaces."
+                  \ all namespaces, unless namespaceSelector is set."
                 items:
                   maxLength: 63
                   type: "string"
@@ -147,6 +178,12 @@ spec:
                     \ digits, '-', '_' and '.', and must start and end with a letter\
                     \ or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              shareAcrossNamespaces:
+                default: false
+                description: "If true, Services in different namespaces can share\
+                  \ an address of this pool. They must request the same address, and\
+                  \ have the same value in the annotation quorumvip.io/allow-shared-ip."
+                type: "boolean"
               template:
                 default:
                   interfaceBySubnet: false
@@ -855,6 +892,13 @@ spec:
             required:
             - "addresses"
             type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".confineNamespaces"
+              message: "requires serviceNamespaces or namespaceSelector"
+              reason: "FieldValueForbidden"
+              rule: "!self.confineNamespaces || (has(self.serviceNamespaces) && size(self.serviceNamespaces)\
+                \ > 0) || (has(self.namespaceSelector) && size(self.namespaceSelector)\
+                \ > 0)"
           status:
             description: "The observed usage of the pool."
             properties:

@@ -78,8 +78,7 @@ spec:
               addresses:
                 description: "A list of 1 to 64 addresses with their prefix lengths,\
                   \ such as 192.0.2.5/24 or 2001:db8::5/64. All addresses are always\
-                  \ on the same node. More than 8 addresses require agents of version\
-                  \ 0.3.0 or later."
+                  \ on the same node."
                 items:
                   maxLength: 49
                   type: "string"

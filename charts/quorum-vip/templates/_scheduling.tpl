@@ -68,3 +68,23 @@
 {{- $required := dict "requiredDuringSchedulingIgnoredDuringExecution" (dict "nodeSelectorTerms" $terms) -}}
 {{- toYaml (mergeOverwrite $affinity (dict "nodeAffinity" $required)) -}}
 {{- end -}}
+
+{{/* operator.tolerations. On the host network, the operator must also run on nodes whose Pod network waits for a virtual IP. */}}
+{{- define "quorum-vip.operatorTolerations" -}}
+{{- $keys := list -}}
+{{- if .Values.operator.hostNetwork -}}
+{{- $keys = list "node.kubernetes.io/not-ready" "node.kubernetes.io/network-unavailable" "node.cloudprovider.kubernetes.io/uninitialized" "node.cilium.io/agent-not-ready" -}}
+{{- end -}}
+{{- $tolerations := list -}}
+{{- range $keys -}}
+{{- $tolerations = append $tolerations (dict "key" . "operator" "Exists") -}}
+{{- end -}}
+{{- range .Values.operator.tolerations -}}
+{{- if not (has (get . "key") $keys) -}}
+{{- $tolerations = append $tolerations . -}}
+{{- end -}}
+{{- end -}}
+{{- with $tolerations -}}
+{{- toYaml . -}}
+{{- end -}}
+{{- end -}}

@@ -70,13 +70,7 @@ spec:
         - name: data-directory
           image: {{ include "quorum-vip.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          {{- $tag := toString (default "" .Values.image.tag) }}
-          {{- if and (or $tag .Values.image.digest) (not (regexMatch "^v?(0\\.([5-9]|[1-9][0-9]+)|[1-9][0-9]*\\.[0-9]+)\\.[0-9]+" $tag)) }}
-          # The image may be older than 0.5.0, and those can only change the owner.
-          command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
-          {{- else }}
           command: [/opt/quorumvip/bin/quorumvip-operator, prepare-data, --data-dir, /var/lib/quorumvip, --namespace, {{ .Release.Namespace | quote }}]
-          {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             runAsNonRoot: false
@@ -130,6 +124,8 @@ spec:
             # The operator says who founds the cluster and who joins it.
             - name: QUORUMVIP_AWAIT_FOUNDING
               value: "true"
+            - name: QUORUMVIP_DOWNGRADE_WINDOW
+              value: {{ .Values.agent.downgradeWindow | quote }}
             - name: QUORUMVIP_MAX_VOTERS
               value: {{ .Values.agent.maxVoters | quote }}
             {{- if .Values.agent.drainOnStop }}
@@ -230,7 +226,7 @@ spec:
             - name: tls
               mountPath: /etc/quorumvip/tls
               readOnly: true
-            # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
+            # For programs that the agent runs.
             - name: tmp
               mountPath: /tmp
       volumes:

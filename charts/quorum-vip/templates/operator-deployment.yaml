@@ -47,9 +47,9 @@ spec:
       nodeSelector:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.operator.tolerations }}
+      {{- with include "quorum-vip.operatorTolerations" . }}
       tolerations:
-        {{- toYaml . | nindent 8 }}
+        {{- . | nindent 8 }}
       {{- end }}
       affinity:
         {{- if .Values.operator.affinity }}
@@ -95,16 +95,13 @@ spec:
               value: /etc/quorumvip/tls/tls.key
             - name: QUORUMVIP_OPERATOR_TLS_CA_FILE
               value: /etc/quorumvip/tls/ca.crt
-            {{- /* helm upgrade --reuse-values knows no value that an earlier chart did not have. */}}
             {{- with .Values.services }}
             - name: QUORUMVIP_OPERATOR_SERVICES_WITHOUT_CLASS
               value: {{ .withoutClass | quote }}
             - name: QUORUMVIP_OPERATOR_HONOUR_EXCLUDE_LABEL
               value: {{ .honourExcludeLabel | quote }}
-            {{- if hasKey . "portsOnly" }}
             - name: QUORUMVIP_OPERATOR_SERVICE_PORTS_ONLY
               value: {{ .portsOnly | quote }}
-            {{- end }}
             {{- with .egressExcept }}
             - name: QUORUMVIP_OPERATOR_EGRESS_EXCEPT
               value: {{ join "," . | quote }}

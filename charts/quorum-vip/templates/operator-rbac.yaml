@@ -41,6 +41,10 @@ rules:
   - apiGroups: [""]
     resources: [services/status]
     verbs: [patch]
+  # Pools select namespaces by their labels.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [list, watch]
   # Where the Pods are that leave with their Service's address.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]

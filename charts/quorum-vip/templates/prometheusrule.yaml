@@ -102,7 +102,7 @@ spec:
             severity: info
           annotations:
             summary: {{ `The kernel fence of {{ $labels.node }} does not work` | quote }}
-            description: If this node crashes, its virtual IPs take about 2.6 s to fail over instead of 0.6 s.
+            description: The node holds no virtual IPs. If kernelFence is off, it does, but they take about 2.6 s to fail over.
         - alert: QuorumVipNodeUnproven
           expr: quorumvip_proven == 0
           for: 1m

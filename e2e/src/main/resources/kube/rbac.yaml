@@ -49,6 +49,7 @@ rules:
 - apiGroups: [""]
   resources: [services/status]
   verbs: [patch]
+- {apiGroups: [""], resources: [namespaces], verbs: [list, watch]}
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list, watch]
@@ -142,3 +143,9 @@ kind: RoleBinding
 metadata: {name: quorum-vip-operator, namespace: kube-system}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorum-vip-operator}
 subjects: [{kind: ServiceAccount, name: quorum-vip-operator, namespace: quorum-vip}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: quorum-vip-reader}
+rules:
+  - {apiGroups: [quorumvip.io], resources: [virtualips, virtualippools], verbs: [get, list, watch]}

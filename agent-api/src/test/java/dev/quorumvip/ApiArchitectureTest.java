@@ -49,6 +49,7 @@ class ApiArchitectureTest {
             .resideInAnyPackage(
                     "dev.quorumvip.client",
                     "dev.quorumvip.api",
+                    "dev.quorumvip.log",
                     "dev.quorumvip.tls",
                     "java..",
                     "javax.net.ssl..",
@@ -61,5 +62,5 @@ class ApiArchitectureTest {
             .resideInAPackage("dev.quorumvip.tls")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.quorumvip.tls", "java..", "javax..", "org.jspecify..");
+            .resideInAnyPackage("dev.quorumvip.tls", "dev.quorumvip.files", "java..", "javax..", "org.jspecify..");
 }

@@ -34,11 +34,6 @@ public record AddressConflictStatus(
 
         @JsonInclude(Include.NON_NULL) @Nullable String remedy) {
 
-    /** One with a non-member. */
-    public AddressConflictStatus(String address, String mac, String occasion, String node, Instant since) {
-        this(address, mac, occasion, node, since, null, null, null);
-    }
-
     /** Who has it, such as {@code node-3 on eth0 (02:00:00:00:00:03)}, or the MAC address alone. */
     public String claimant() {
         if (member == null) {

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     delete, the change is a rename.
  * @param delete The names of the virtual IPs to delete. These virtual IPs must not have an owner.
  * @param dryRun Whether to check the changes without making them. Default: false.
- * @param ifRevisions The revision that each named virtual IP must have, or 0 if it must not exist. Agents before 0.4.0
- *     refuse this field.
+ * @param ifRevisions The revision that each named virtual IP must have, or 0 if it must not exist.
  */
 public record ApplyRequest(
         Map<String, VipSpec> set,

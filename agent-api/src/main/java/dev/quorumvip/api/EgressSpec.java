@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Source NAT for connections that the holder forwards. These connections use the virtual IP as their source address.
- * Requires feature level 2.
  *
  * @param from The source addresses and networks to translate, such as 10.244.1.7 or 10.88.0.0/24.
  * @param except Destination addresses and networks that are exempt from source NAT.

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param mac The interface's MAC address. Null if unknown.
  * @param since When the addresses were bound, according to the holder's clock. Null until they are known to be bound.
  * @param grant The number of this assignment. Each later assignment has a higher number, so the number can be used as a
- *     fencing token. Agents before 0.3.0 omit this field.
+ *     fencing token.
  */
 public record HolderStatus(
         @Schema(min = 1, max = Schema.MAX_ID) long id,
@@ -25,10 +25,4 @@ public record HolderStatus(
         @Nullable Instant since,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 1, nullable = true)
-        Long grant) {
-    /** The constructor of 0.2.0. */
-    public HolderStatus(
-            long id, String name, @Nullable String interfaceName, @Nullable String mac, @Nullable Instant since) {
-        this(id, name, interfaceName, mac, since, null);
-    }
-}
+        Long grant) {}

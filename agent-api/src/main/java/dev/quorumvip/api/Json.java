@@ -2,6 +2,7 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,6 +49,11 @@ public final class Json {
     /** A record of the contract as a tree. */
     public static JsonNode tree(Object value) {
         return MAPPER.valueToTree(value);
+    }
+
+    /** The fields of a record of the contract, as maps, lists and scalars. */
+    public static Map<String, Object> values(Object value) {
+        return MAPPER.convertValue(value, new TypeReference<Map<String, Object>>() {});
     }
 
     /** What a record of the contract says, each field as a text: strings as they are, and all else as JSON. */

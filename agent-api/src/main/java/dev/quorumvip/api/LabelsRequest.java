@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param labels All labels of the member, in Kubernetes syntax. The new labels replace the member's current labels. The
  *     labels in its configuration no longer apply.
- * @param ifLabels The request applies only if the member has exactly these labels. Agents before 0.4.0 refuse this field.
+ * @param ifLabels The request applies only if the member has exactly these labels.
  */
 public record LabelsRequest(
         @Schema(max = 128) Map<String, String> labels,

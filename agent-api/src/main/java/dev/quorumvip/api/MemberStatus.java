@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     know.
  * @param self Whether the member is the answering node.
  * @param eligible Whether the member reports that it can hold virtual IPs. An eligible member has a working interface, is
- *     not a witness and is not stopping. Omitted if the member is not live. Agents before 0.3.0 omit this field.
- * @param proof The results of the member's rehearsals of a failover. Omitted if the member is not live or has not reported yet,
- *     and below feature level 5.
+ *     not a witness and is not stopping. Omitted if the member is not live.
+ * @param proof The results of the member's rehearsals of a failover. Omitted if the member is not live or has not reported yet.
  */
 public record MemberStatus(
         @Schema(min = 1, max = Schema.MAX_ID) long id,
@@ -38,37 +37,6 @@ public record MemberStatus(
     public MemberStatus {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         macs = List.copyOf(macs);
-    }
-
-    /** As in 0.4.0. */
-    public MemberStatus(
-            long id,
-            String name,
-            String address,
-            Role role,
-            Map<String, String> labels,
-            List<String> macs,
-            boolean drained,
-            SessionState session,
-            @Nullable Boolean live,
-            boolean self,
-            @Nullable Boolean eligible) {
-        this(id, name, address, role, labels, macs, drained, session, live, self, eligible, null);
-    }
-
-    /** As in 0.2.0. */
-    public MemberStatus(
-            long id,
-            String name,
-            String address,
-            Role role,
-            Map<String, String> labels,
-            List<String> macs,
-            boolean drained,
-            SessionState session,
-            @Nullable Boolean live,
-            boolean self) {
-        this(id, name, address, role, labels, macs, drained, session, live, self, null);
     }
 
     /** The same member with other results of its rehearsals. */

@@ -12,13 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param voterSetVersion The version of the voter set, or 0 if no voter set exists yet.
  * @param session Null if this node has no session.
  * @param fence The mechanisms that stop serving an address when the lease ends, fastest first.
- * @param warnings Some of the findings, for clients before 0.3.0. Each is a human-readable warning with a suggested action.
- * @param featureLevel Agents of 0.1.0 omit this field.
- * @param failureTolerance Agents before 0.3.0 omit this field.
+ * @param warnings Some of the findings, as text. Each is a human-readable warning with a suggested action.
  * @param blockedPorts Cluster ports that members cannot reach. Omitted if the answering node does not know, or while a new
- *     member is being tested. Agents before 0.3.0 omit this field.
- * @param verdict Agents before 0.3.0 omit this field.
- * @param findings The problems found on all members, most severe first. Agents before 0.3.0 omit this field.
+ *     member is being tested.
+ * @param findings The problems found on all members, most severe first.
  */
 public record NodeStatus(
         NodeIdentity node,
@@ -84,73 +81,6 @@ public record NodeStatus(
                 failureTolerance,
                 blockedPorts,
                 null,
-                null);
-    }
-
-    /** As in 0.2.0. */
-    public NodeStatus(
-            NodeIdentity node,
-            @Nullable String clusterId,
-            MembershipState state,
-            QuorumStatus quorum,
-            @Nullable LeaderStatus leader,
-            long voterSetVersion,
-            @Nullable SessionStatus session,
-            TimingStatus timing,
-            List<FenceLayer> fence,
-            RebalanceStatus rebalancing,
-            List<VipStatus> vips,
-            List<MemberStatus> members,
-            List<String> warnings,
-            @Nullable FeatureLevelStatus featureLevel) {
-        this(
-                node,
-                clusterId,
-                state,
-                quorum,
-                leader,
-                voterSetVersion,
-                session,
-                timing,
-                fence,
-                rebalancing,
-                vips,
-                members,
-                warnings,
-                featureLevel,
-                null,
-                null);
-    }
-
-    /** As in 0.1.0. */
-    public NodeStatus(
-            NodeIdentity node,
-            @Nullable String clusterId,
-            MembershipState state,
-            QuorumStatus quorum,
-            @Nullable LeaderStatus leader,
-            long voterSetVersion,
-            @Nullable SessionStatus session,
-            TimingStatus timing,
-            List<FenceLayer> fence,
-            RebalanceStatus rebalancing,
-            List<VipStatus> vips,
-            List<MemberStatus> members,
-            List<String> warnings) {
-        this(
-                node,
-                clusterId,
-                state,
-                quorum,
-                leader,
-                voterSetVersion,
-                session,
-                timing,
-                fence,
-                rebalancing,
-                vips,
-                members,
-                warnings,
                 null);
     }
 

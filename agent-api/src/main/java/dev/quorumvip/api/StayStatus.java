@@ -1,7 +1,7 @@
 package dev.quorumvip.api;
 
 /**
- * Why a virtual IP stays on a holder that it should leave. Reported from feature level 3.
+ * Why a virtual IP stays on a holder that it should leave.
  *
  * @param despite Why the virtual IP should move: UNHEALTHY, DRAINED, ADVERTISE_FAILED, INTERFACE_LOST, NOT_SELECTED or
  *     MOVED.

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param boundMillis When the new holder added the address to its interface.
  * @param announcedMillis When the new holder announced the address. Null if the announcement failed.
  * @param detectionMillis How long clients had already been without service when the cause was detected. The time is
- *     estimated from the old holder's last sign of life. Omitted if unknown, which is always the case below feature level 3.
+ *     estimated from the old holder's last sign of life. Omitted if unknown.
  * @param clientOutageMillis The outage as clients saw it, which is detectionMillis plus the time of the last step. Omitted
  *     if detectionMillis is unknown.
  */
@@ -28,23 +28,8 @@ public record TransitionTimes(
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0)
         Long clientOutageMillis) {
-    /** The times that 0.2.0 knows. */
-    public TransitionTimes(
-            long detectedMillis,
-            @Nullable Long closedMillis,
-            long committedMillis,
-            long boundMillis,
-            @Nullable Long announcedMillis) {
-        this(detectedMillis, closedMillis, committedMillis, boundMillis, announcedMillis, null, null);
-    }
-
     /** From the detection of the cause until the address was announced, or else bound. */
     public long outageMillis() {
         return announcedMillis == null ? boundMillis : announcedMillis;
-    }
-
-    /** The outage to show: what clients saw, or the part of it that is known. */
-    public long knownOutageMillis() {
-        return clientOutageMillis == null ? outageMillis() : clientOutageMillis;
     }
 }

@@ -18,9 +18,6 @@ public final class VipAddressSyntax {
 
     private static final Pattern COLONS = Pattern.compile("([0-9a-fA-F:.]{2,45})/(\\d{1,9})");
 
-    /** RFC 4291 section 2.2: a group has four at most. The JDK takes more, if they are zeros. */
-    private static final Pattern FIVE_DIGITS = Pattern.compile("[0-9a-fA-F]{5}");
-
     private static final Pattern MASK = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern SPACE_AT_ENDS = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++\\z");
 
@@ -54,7 +51,7 @@ public final class VipAddressSyntax {
      */
     public static String normalize(String text) throws VipAddressException {
         String[] parts = text.split("/", 2);
-        String address = SPACE_AT_ENDS.matcher(parts[0]).replaceAll("").replaceFirst("^\\[(.*:.*)]$", "$1");
+        String address = IpText.withoutBrackets(SPACE_AT_ENDS.matcher(parts[0]).replaceAll(""));
         if (parts.length == 1) {
             return address;
         }
@@ -80,13 +77,8 @@ public final class VipAddressSyntax {
     }
 
     private static int lengthOfMask(String text, String mask) throws VipAddressException {
-        int bits = 0;
-        boolean octets = true;
-        for (String octet : mask.split("\\.", -1)) {
-            octets &= Integer.parseInt(octet) <= 255;
-            bits = bits << Byte.SIZE | Integer.parseInt(octet);
-        }
-        if (!octets || Integer.bitCount(bits) + Integer.numberOfTrailingZeros(bits) != Integer.SIZE) {
+        int bits = IpText.literal(mask).map(ip -> Cidr.number(ip).intValue()).orElse(1);
+        if (Integer.bitCount(bits) + Integer.numberOfTrailingZeros(bits) != Integer.SIZE) {
             throw refuse(
                     ProblemReason.NOT_CIDR, text, mask + " is not a netmask; write for example /255.255.255.0 or /24");
         }
@@ -104,7 +96,7 @@ public final class VipAddressSyntax {
         refuseUnservable(text, ip, v6);
         // A link of two hosts has no other addresses (RFC 3021, RFC 6164), and one host alone neither.
         if (prefixLength < bits - 1) {
-            refuseSubnetEnds(text, new BigInteger(1, ip.getAddress()), bits - prefixLength, v6);
+            refuseSubnetEnds(text, new Cidr(ip, prefixLength), v6);
         }
         return ip;
     }
@@ -117,20 +109,15 @@ public final class VipAddressSyntax {
                     "an IPv6 zone is not allowed. Remove the zone and set the interface instead");
         }
         Matcher matcher = COLONS.matcher(text);
-        if (!matcher.matches() || FIVE_DIGITS.matcher(matcher.group(1)).find()) {
+        if (!matcher.matches()) {
             throw refuse(ProblemReason.NOT_CIDR, text, "expected ADDRESS/PREFIX, such as 2001:db8::5/64");
         }
         String literal = matcher.group(1);
-        InetAddress ip;
-        try {
-            ip = InetAddress.ofLiteral(literal);
-        } catch (IllegalArgumentException e) {
-            throw refuse(
-                    ProblemReason.NOT_CIDR,
-                    text,
-                    literal + " is not an IPv6 address; expected an address such as 2001:db8::5/64");
-        }
-        // The JDK makes an IPv4 address of ::ffff:192.0.2.1 (RFC 4291 section 2.5.5.2).
+        InetAddress ip = IpText.literal(literal)
+                .orElseThrow(() -> refuse(
+                        ProblemReason.NOT_CIDR,
+                        text,
+                        literal + " is not an IPv6 address; expected an address such as 2001:db8::5/64"));
         if (ip instanceof Inet4Address) {
             throw refuse(
                     ProblemReason.IPV4_MAPPED_ADDRESS,
@@ -153,7 +140,7 @@ public final class VipAddressSyntax {
                         ProblemReason.NOT_CIDR, text, octet + " is over 255; expected an address such as 10.0.0.5/24");
             }
         }
-        return InetAddress.ofLiteral(text.substring(0, text.indexOf('/')));
+        return IpText.parse(text.substring(0, text.indexOf('/')));
     }
 
     private static int decimal(String text, String digits) throws VipAddressException {
@@ -193,11 +180,9 @@ public final class VipAddressSyntax {
         }
     }
 
-    private static void refuseSubnetEnds(String text, BigInteger ip, int hostBits, boolean v6)
-            throws VipAddressException {
-        BigInteger ones = BigInteger.ONE.shiftLeft(hostBits).subtract(BigInteger.ONE);
-        BigInteger host = ip.and(ones);
-        if (host.signum() == 0) {
+    private static void refuseSubnetEnds(String text, Cidr cidr, boolean v6) throws VipAddressException {
+        BigInteger ip = Cidr.number(cidr.ip());
+        if (ip.equals(cidr.first())) {
             throw v6
                     ? refuse(
                             ProblemReason.ANYCAST_ADDRESS,
@@ -205,7 +190,7 @@ public final class VipAddressSyntax {
                             "it is the Subnet-Router anycast address (RFC 4291 section 2.6.1); use a host address")
                     : refuse(ProblemReason.NETWORK_ADDRESS, text, "it is the network address; use a host address");
         }
-        if (!v6 && host.equals(ones)) {
+        if (!v6 && ip.equals(cidr.last())) {
             throw refuse(ProblemReason.BROADCAST_ADDRESS, text, "it is the broadcast address; use a host address");
         }
     }

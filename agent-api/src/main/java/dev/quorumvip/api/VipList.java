@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All defined virtual IPs, sorted by name.
  *
- * @param confirmed Whether a quorum confirms that the list is current and complete. Agents before 0.4.0 omit it.
+ * @param confirmed Whether a quorum confirms that the list is current and complete.
  */
 public record VipList(
         List<VipStatus> vips,
@@ -16,7 +16,7 @@ public record VipList(
         vips = List.copyOf(vips);
     }
 
-    /** As in 0.3.0. */
+    /** A list that does not say whether it is confirmed. */
     public VipList(List<VipStatus> vips) {
         this(vips, null);
     }

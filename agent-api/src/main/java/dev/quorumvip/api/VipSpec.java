@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * or 1h.
  *
  * @param address A shorthand for addresses with a single entry. Responses never contain this field.
- * @param addresses 1 to 64 addresses, which are always on the same node. More than 8 addresses require feature level 3. An
+ * @param addresses 1 to 64 addresses, which are always on the same node. An
  *     address without a prefix length takes the prefix length of the answering node's matching subnet. If no subnet matches,
  *     the address becomes a /32 or /128.
  * @param interfaceName An interface name, or a pattern with * and ?. By default, each node uses its own default interface.
@@ -39,17 +39,13 @@ import org.jspecify.annotations.Nullable;
  * @param ownerGeneration The generation of the owner object. A request with an older generation than the stored one is
  *     rejected. This field must be set together with owner.
  * @param gateway The router for replies to clients outside the virtual IP's subnet, such as 192.0.2.1. You can list one
- *     router per address family, such as 192.0.2.1,fe80::1. By default, the holder's own routes apply. Requires feature
- *     level 2.
- * @param ports The ports that other machines can reach, such as 443/TCP or 53/UDP. Default: all ports. Requires feature
- *     level 2.
- * @param nodes The names of the nodes that may hold the virtual IP. Default: all nodes. Requires feature level 3.
- * @param advertise How the holder advertises the virtual IP to the network. Responses omit the default, layer2. Other values
- *     require feature level 3.
- * @param connections What happens to open TCP connections when the virtual IP moves. Responses omit the default, reset. The
- *     value keep requires feature level 3.
+ *     router per address family, such as 192.0.2.1,fe80::1. By default, the holder's own routes apply.
+ * @param ports The ports that other machines can reach, such as 443/TCP or 53/UDP. Default: all ports.
+ * @param nodes The names of the nodes that may hold the virtual IP. Default: all nodes.
+ * @param advertise How the holder advertises the virtual IP to the network. Responses omit the default, layer2.
+ * @param connections What happens to open TCP connections when the virtual IP moves. Responses omit the default, reset.
  * @param ownerKind Whether the Kubernetes operator made the virtual IP for a Service, or from a user's VirtualIP. Nodes that do
- *     not hold a Service's virtual IP may still translate its traffic to Pods. Requires owner and feature level 4.
+ *     not hold a Service's virtual IP may still translate its traffic to Pods. Requires owner.
  */
 @JsonInclude(Include.NON_NULL)
 public record VipSpec(
@@ -100,148 +96,6 @@ public record VipSpec(
         ports = ports == null ? null : List.copyOf(ports);
         nodeSelector = nodeSelector == null ? null : Collections.unmodifiableMap(new TreeMap<>(nodeSelector));
         priorities = priorities == null ? null : Collections.unmodifiableMap(new TreeMap<>(priorities));
-    }
-
-    /** As in 0.1.0. */
-    public VipSpec(
-            @Nullable String address,
-            @Nullable List<String> addresses,
-            @Nullable String interfaceName,
-            @Nullable Boolean interfaceBySubnet,
-            @Nullable Map<String, String> nodeSelector,
-            @Nullable Map<String, Integer> priorities,
-            @Nullable PreemptionSpec preemption,
-            @Nullable List<Object> healthChecks,
-            @Nullable String ifNoneHealthy,
-            @Nullable AnnouncementSpec announcement,
-            @Nullable String conflictPolicy,
-            @Nullable String failoverProfile,
-            @Nullable String onQuorumLoss,
-            @Nullable Boolean paused,
-            @Nullable String lockDelay,
-            @Nullable String owner,
-            @Nullable Long ownerGeneration) {
-        this(
-                address,
-                addresses,
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                priorities,
-                preemption,
-                healthChecks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failoverProfile,
-                onQuorumLoss,
-                paused,
-                lockDelay,
-                owner,
-                ownerGeneration,
-                null,
-                null,
-                null);
-    }
-
-    /** As in 0.2.0. */
-    public VipSpec(
-            @Nullable String address,
-            @Nullable List<String> addresses,
-            @Nullable String interfaceName,
-            @Nullable Boolean interfaceBySubnet,
-            @Nullable Map<String, String> nodeSelector,
-            @Nullable Map<String, Integer> priorities,
-            @Nullable PreemptionSpec preemption,
-            @Nullable List<Object> healthChecks,
-            @Nullable String ifNoneHealthy,
-            @Nullable AnnouncementSpec announcement,
-            @Nullable String conflictPolicy,
-            @Nullable String failoverProfile,
-            @Nullable String onQuorumLoss,
-            @Nullable Boolean paused,
-            @Nullable String lockDelay,
-            @Nullable String owner,
-            @Nullable Long ownerGeneration,
-            @Nullable String gateway,
-            @Nullable List<String> ports,
-            @Nullable EgressSpec egress) {
-        this(
-                address,
-                addresses,
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                priorities,
-                preemption,
-                healthChecks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failoverProfile,
-                onQuorumLoss,
-                paused,
-                lockDelay,
-                owner,
-                ownerGeneration,
-                gateway,
-                ports,
-                egress,
-                null,
-                null,
-                null);
-    }
-
-    /** As in 0.3.0. */
-    public VipSpec(
-            @Nullable String address,
-            @Nullable List<String> addresses,
-            @Nullable String interfaceName,
-            @Nullable Boolean interfaceBySubnet,
-            @Nullable Map<String, String> nodeSelector,
-            @Nullable Map<String, Integer> priorities,
-            @Nullable PreemptionSpec preemption,
-            @Nullable List<Object> healthChecks,
-            @Nullable String ifNoneHealthy,
-            @Nullable AnnouncementSpec announcement,
-            @Nullable String conflictPolicy,
-            @Nullable String failoverProfile,
-            @Nullable String onQuorumLoss,
-            @Nullable Boolean paused,
-            @Nullable String lockDelay,
-            @Nullable String owner,
-            @Nullable Long ownerGeneration,
-            @Nullable String gateway,
-            @Nullable List<String> ports,
-            @Nullable EgressSpec egress,
-            @Nullable List<String> nodes,
-            @Nullable String advertise,
-            @Nullable String connections) {
-        this(
-                address,
-                addresses,
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                priorities,
-                preemption,
-                healthChecks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failoverProfile,
-                onQuorumLoss,
-                paused,
-                lockDelay,
-                owner,
-                ownerGeneration,
-                gateway,
-                ports,
-                egress,
-                nodes,
-                advertise,
-                connections,
-                null);
     }
 
     /** A builder in which every field has its default. */

@@ -2,7 +2,6 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastTransition Null if the holder has never changed.
  * @param transitions The number of times the virtual IP has been assigned.
  * @param obstacles The reasons against members as the holder. Members that are not listed can hold the virtual IP. Absent
- *     without a quorum, and from agents before 0.4.0.
+ *     without a quorum.
  */
 public record VipStatus(
         @Schema(ref = Schema.VIP_NAME) String name,
@@ -66,39 +65,7 @@ public record VipStatus(
         }
     }
 
-    /** As in 0.3.0. */
-    public VipStatus(
-            String name,
-            long revision,
-            List<String> addresses,
-            VipSpec spec,
-            VipState state,
-            @Nullable HolderStatus holder,
-            boolean keptWithoutQuorum,
-            List<InabilityStatus> unable,
-            @Nullable AddressConflictStatus addressConflict,
-            List<SightingStatus> seen,
-            @Nullable VipTransition lastTransition,
-            long transitions,
-            @Nullable StayStatus stay) {
-        this(
-                name,
-                revision,
-                addresses,
-                spec,
-                state,
-                holder,
-                keptWithoutQuorum,
-                unable,
-                addressConflict,
-                seen,
-                lastTransition,
-                transitions,
-                stay,
-                null);
-    }
-
-    /** As in 0.2.0. */
+    /** A status without what only a quorum can tell: the reason to stay, and the obstacles. */
     public VipStatus(
             String name,
             long revision,
@@ -125,6 +92,7 @@ public record VipStatus(
                 seen,
                 lastTransition,
                 transitions,
+                null,
                 null);
     }
 
@@ -154,18 +122,14 @@ public record VipStatus(
 
     /**
      * The obstacles of each member that has any, by its name, the most fundamental one first.
-     *
-     * @param members needed only if an agent before 0.4.0 has answered
      */
-    public Map<String, Set<Obstacle>> obstaclesByNode(Collection<MemberStatus> members) {
+    public Map<String, Set<Obstacle>> obstaclesByNode() {
         Map<String, Set<Obstacle>> byNode = new TreeMap<>();
         BiConsumer<String, Obstacle> add =
                 (node, obstacle) -> byNode.computeIfAbsent(node, first -> EnumSet.noneOf(Obstacle.class))
                         .add(obstacle);
         if (obstacles == null) {
             unable.forEach(each -> add.accept(each.node(), Obstacle.named(each.reason())));
-            members.forEach(member ->
-                    OlderAgentObstacles.of(member, spec).forEach(obstacle -> add.accept(member.name(), obstacle)));
         } else {
             for (ObstacleStatus each : obstacles) {
                 Obstacle obstacle = Obstacle.named(each.reason());

@@ -4,6 +4,7 @@ import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Problem;
 import dev.quorumvip.client.AgentCallException.Kind;
 import dev.quorumvip.client.Endpoint.Scheme;
+import dev.quorumvip.log.RootCause;
 import dev.quorumvip.tls.TlsIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,8 +41,12 @@ import org.jspecify.annotations.Nullable;
 public final class AgentClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
+    /** The agent is asked to give up this much earlier than the client, so that its reason arrives in time. */
+    private static final Duration ANSWER_MARGIN = Duration.ofSeconds(2);
+
     private final Endpoint endpoint;
     private final Duration timeout;
+    private final boolean agentWaits;
     private final Optional<ClientTls> tls;
     private @Nullable HttpClient http;
     private boolean closed;
@@ -54,6 +59,16 @@ public final class AgentClient implements AutoCloseable {
      * @throws IllegalArgumentException when it is there and not needed, or the other way round
      */
     public AgentClient(Endpoint endpoint, Duration timeout, Optional<ClientTls> tls) {
+        this(endpoint, timeout, tls, false);
+    }
+
+    /** A client that asks the agent to use the timeout too. Otherwise the agent gives up after 3 s. */
+    public static AgentClient patient(Endpoint endpoint, Duration timeout, Optional<ClientTls> tls) {
+        return new AgentClient(endpoint, timeout, tls, true);
+    }
+
+    private AgentClient(Endpoint endpoint, Duration timeout, Optional<ClientTls> tls, boolean agentWaits) {
+        this.agentWaits = agentWaits;
         if (tls.isPresent() != (endpoint.scheme() == Scheme.HTTPS)) {
             throw new IllegalArgumentException("TLS for " + endpoint.scheme());
         }
@@ -240,6 +255,10 @@ public final class AgentClient implements AutoCloseable {
                 .header("Accept", "application/json")
                 .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
+        if (agentWaits) {
+            request.header(
+                    "Prefer", "wait=" + Math.max(0, timeout.minus(ANSWER_MARGIN).toSeconds()));
+        }
         if (body.length > 0) {
             request.header("Content-Type", "application/json");
         }
@@ -251,13 +270,17 @@ public final class AgentClient implements AutoCloseable {
     }
 
     private <T> HttpResponse<T> answer(HttpRequest.Builder request, BodyHandler<T> body) throws AgentCallException {
-        CompletableFuture<HttpResponse<T>> call = http().sendAsync(request.build(), body);
+        HttpRequest built = request.build();
+        CompletableFuture<HttpResponse<T>> call = http().sendAsync(built, body);
         try {
             // The future is done when the body is whole; the request's own time-out would end at its headers.
             return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             call.cancel(true);
-            throw unreachable("no answer within " + timeout.toMillis() + " ms. Check the agent's address");
+            throw unreachable("no answer within " + timeout.toMillis() + " ms. Check the agent's address"
+                    + (built.method().equals("GET")
+                            ? ""
+                            : ". If the agent got the request, the change may still take effect"));
         } catch (ExecutionException e) {
             throw unreachable(why(endpoint, e.getCause()));
         } catch (InterruptedException e) {
@@ -295,10 +318,8 @@ public final class AgentClient implements AutoCloseable {
     }
 
     private static String why(Endpoint endpoint, @Nullable Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof UnresolvedAddressException) {
-                return "no such host";
-            }
+        if (failure != null && RootCause.chain(failure).anyMatch(UnresolvedAddressException.class::isInstance)) {
+            return "no such host";
         }
         if (endpoint.scheme() == Scheme.HTTP && failure != null && isNoHttp(failure)) {
             return "no HTTP response; does it require HTTPS?";

@@ -1,5 +1,6 @@
 package dev.quorumvip.client;
 
+import dev.quorumvip.api.IpText;
 import java.net.URI;
 import java.net.URISyntaxException;
 
@@ -58,7 +59,7 @@ public record Endpoint(Scheme scheme, String hostPort) {
         try {
             URI uri = new URI("http://" + text).parseServerAuthority();
             boolean bare = text.equals(uri.getRawAuthority()) && uri.getUserInfo() == null;
-            return bare && uri.getHost() != null && uri.getPort() >= 1 && uri.getPort() <= 65535;
+            return bare && IpText.isUrlHost(uri.getHost()) && uri.getPort() >= 1 && uri.getPort() <= 65535;
         } catch (URISyntaxException e) {
             return false;
         }

@@ -6,7 +6,7 @@ import dev.quorumvip.api.RecoveryRequest;
 
 /**
  * Recovers a cluster that has lost the majority of its voters for good. Each call takes about 1.5 s, in which the agent
- * asks the other members. Agents before 0.3.0 answer 404.
+ * asks the other members.
  */
 public final class RecoveryClient {
     private static final String RECOVERY = "/v1/cluster/recovery";

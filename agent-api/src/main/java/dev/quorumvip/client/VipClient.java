@@ -2,11 +2,9 @@ package dev.quorumvip.client;
 
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.ApplyRequest;
-import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Problem;
 import dev.quorumvip.api.ProblemReason;
-import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -22,7 +20,7 @@ import java.util.function.UnaryOperator;
  * Reads, changes and writes virtual IPs without overwriting what somebody else has changed in between.
  *
  * <p>A write whose virtual IP no longer has the given revision fails with {@link ProblemReason#PRECONDITION_FAILED}, and
- * changes nothing. Agents before 0.4.0 do not check revisions. With them, only the confirmed read protects a change.
+ * changes nothing.
  */
 public final class VipClient {
     /** The revision of a virtual IP that does not exist. */
@@ -88,18 +86,8 @@ public final class VipClient {
     public List<VipStatus> current() throws AgentCallException {
         return confirmed(() -> {
             VipList list = agent.get(VIPS, VipList.class);
-            return isConfirmed(list) ? Optional.of(list.vips()) : Optional.empty();
+            return Boolean.TRUE.equals(list.confirmed()) ? Optional.of(list.vips()) : Optional.empty();
         });
-    }
-
-    /** Whether a list of this agent is current and complete. For an agent before 0.4.0, this may ask the agent. */
-    public boolean isConfirmed(VipList list) throws AgentCallException {
-        if (list.confirmed() != null) {
-            return list.confirmed();
-        }
-        return list.vips().isEmpty()
-                ? agent.get("/v1/cluster", ClusterStanding.class).quorum().state() == QuorumState.CONFIRMED
-                : list.vips().stream().allMatch(VipStatus::confirmed);
     }
 
     /**
@@ -118,17 +106,9 @@ public final class VipClient {
         agent.send("DELETE", path(name), new byte[0], condition(revision));
     }
 
-    /** Makes all changes or none. An agent before 0.4.0 gets them without their conditions. */
+    /** Makes all changes or none. */
     public Accepted apply(ApplyRequest request) throws AgentCallException {
-        try {
-            return agent.read(agent.post(APPLY, request), Accepted.class);
-        } catch (AgentCallException e) {
-            if (!e.hasReason(ProblemReason.UNKNOWN_FIELD) || !e.field().equals(Optional.of("ifRevisions"))) {
-                throw e;
-            }
-        }
-        return agent.read(
-                agent.post(APPLY, new ApplyRequest(request.set(), request.delete(), request.dryRun())), Accepted.class);
+        return agent.read(agent.post(APPLY, request), Accepted.class);
     }
 
     private static Map<String, String> condition(long revision) {

@@ -1,9 +1,9 @@
 package dev.quorumvip.tls;
 
+import dev.quorumvip.files.SmallFile;
 import dev.quorumvip.tls.TlsFilesException.Part;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -74,7 +74,7 @@ record Credentials(
 
     private static byte[] read(Part part, Path file) throws TlsFilesException {
         try {
-            return Files.readAllBytes(file);
+            return SmallFile.read(file);
         } catch (NoSuchFileException e) {
             throw new TlsFilesException(part, file + " does not exist");
         } catch (AccessDeniedException e) {

@@ -1,8 +1,8 @@
 package dev.quorumvip.tls;
 
+import dev.quorumvip.files.SmallFile;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -63,8 +63,7 @@ public final class PemContext {
         List<X509Certificate> chain = certificates(certificate);
         PrivateKey privateKey;
         try {
-            privateKey =
-                    PrivateKeys.read(Files.readAllBytes(key), chain.getFirst().getPublicKey());
+            privateKey = PrivateKeys.read(SmallFile.read(key), chain.getFirst().getPublicKey());
         } catch (GeneralSecurityException e) {
             throw new IOException(key + " " + e.getMessage(), e);
         }
@@ -96,7 +95,7 @@ public final class PemContext {
 
     private static List<X509Certificate> certificates(Path file) throws IOException {
         try {
-            return Pem.certificates(Files.readAllBytes(file));
+            return Pem.certificates(SmallFile.read(file));
         } catch (CertificateException e) {
             throw new IOException(file + " " + e.getMessage(), e);
         }

@@ -37,7 +37,7 @@ class EventShapesTest {
 
     @Test
     void timesAreReadAsTheyAreWritten() throws Exception {
-        TransitionTimes times = new TransitionTimes(0, null, 4, 9, 12L);
+        TransitionTimes times = new TransitionTimes(0, null, 4, 9, 12L, null, null);
         String written = json.writeValueAsString(times);
         assertThat(written)
                 .isEqualTo("{\"detectedMillis\":0,\"closedMillis\":null,\"committedMillis\":4,\"boundMillis\":9,"
@@ -46,17 +46,18 @@ class EventShapesTest {
     }
 
     @Test
-    void theKnownOutageIncludesTheDetectionIfThereIsOne() throws Exception {
+    void theOutageForClientsIsWrittenWithTheDetection() throws Exception {
         String written = json.writeValueAsString(new TransitionTimes(0, null, 4, 9, 12L, 400L, 412L));
         assertThat(written).endsWith("\"detectionMillis\":400,\"clientOutageMillis\":412}");
-        assertThat(json.readValue(written, TransitionTimes.class).knownOutageMillis())
+        assertThat(json.readValue(written, TransitionTimes.class).clientOutageMillis())
                 .isEqualTo(412);
-        assertThat(new TransitionTimes(0, null, 4, 9, 12L).knownOutageMillis()).isEqualTo(12);
     }
 
     @Test
     void outageEndsWithTheAnnouncementOrElseWithTheBinding() {
-        assertThat(new TransitionTimes(0, null, 4, 9, 12L).outageMillis()).isEqualTo(12);
-        assertThat(new TransitionTimes(0, null, 4, 9, null).outageMillis()).isEqualTo(9);
+        assertThat(new TransitionTimes(0, null, 4, 9, 12L, null, null).outageMillis())
+                .isEqualTo(12);
+        assertThat(new TransitionTimes(0, null, 4, 9, null, null, null).outageMillis())
+                .isEqualTo(9);
     }
 }

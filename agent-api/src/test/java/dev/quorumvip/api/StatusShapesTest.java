@@ -30,9 +30,16 @@ class StatusShapesTest {
             null,
             null,
             null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
 
-    private static final HolderStatus HOLDER = new HolderStatus(7, "node-7", "eth0", "02:00:00:00:00:07", null);
+    private static final HolderStatus HOLDER = new HolderStatus(7, "node-7", "eth0", "02:00:00:00:00:07", null, null);
 
     private final ObjectMapper client = JsonMapper.builder()
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)

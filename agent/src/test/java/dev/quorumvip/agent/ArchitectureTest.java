@@ -8,13 +8,9 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -24,10 +20,8 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.quorumvip.agent.StandInReach.Call;
 import dev.quorumvip.agent.StandInReach.Method;
 import dev.quorumvip.agent.app.node.Agent;
-import dev.quorumvip.agent.elect.ElectLifecycle;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
@@ -36,34 +30,17 @@ import dev.quorumvip.agent.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
 /**
  * The direction of dependencies: groups use only earlier groups, each library has one adapter, and the core does no I/O
  * and reads no clock. Also the limits of the stand-in's thread.
  */
-@AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = ArchitectureTest.WithoutTests.class)
+@AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = ProgramRules.WithoutTests.class)
 class ArchitectureTest {
     /** The top-level packages. Each may use only those before it. */
     private static final List<String> GROUPS = List.of(
-            "model",
-            "runtime",
-            "quorum",
-            "placement",
-            "serving",
-            "status",
-            "storage",
-            "raft",
-            "linux",
-            "net",
-            "app",
-            "elect",
-            "cli");
+            "model", "runtime", "quorum", "storage", "raft", "placement", "serving", "status", "linux", "net", "app");
 
     /** The core makes decisions only from its arguments. */
     private static final String[] CORE = {
@@ -96,7 +73,6 @@ class ArchitectureTest {
             "FirstEntries",
             "InstructionHandler",
             "ClusterBootstrap",
-            "LeaderController",
             "MembershipController",
             "SessionExpiry",
             "Layer2Advertiser",
@@ -106,6 +82,8 @@ class ArchitectureTest {
             "Reporter",
             "SegmentMonitor",
             "SessionClient",
+            "StateCopy",
+            "StateQuery",
             "StrayWatch",
             "TakeoverReport",
             "DowntimeReport",
@@ -115,13 +93,17 @@ class ArchitectureTest {
             "NodeHost",
             "NodeParts",
             "NodeRecovery",
+            "UpgradeGate",
+            "GenerationExchange",
+            "RollbackRecovery",
+            "RollbackWatch",
+            "StartGate",
             "RunningMember",
             "RecoveryProtocol",
             "RetirementNotices",
             "DefinitionRestorer",
             "ObserverMonitor",
             "NodeWiring",
-            "MemberMessenger",
             "ConnectionKeeper",
             "Leftovers",
             "Mailer",
@@ -135,6 +117,7 @@ class ArchitectureTest {
             "HeldGauges",
             "HolderParts",
             "LeaseLog",
+            "PortLimits",
             "LocalHolder");
 
     /** These packages do I/O only through ports, and use an injected clock. */
@@ -154,7 +137,7 @@ class ArchitectureTest {
             "LocalHolder",
             "HolderParts",
             "HeldVip",
-            "DefinitionRules.of",
+            "ReadyVips.isPaused",
             "LeaseLog",
             "CpuStarvation",
             "Rehearsal.servesNone",
@@ -189,8 +172,10 @@ class ArchitectureTest {
     private static final Set<String> NOT_CHECKED_FOR_THE_STAND_IN = Set.of(
             // Assembly gives the stand-in only votes, and only once the node is a member.
             "ClusterBootstrap.received",
+            "UpgradeGate.received",
             "LifecycleMachine.beforeVotersAreKnown",
             "ClusterMember.receivedAboutClients",
+            "RollbackWatch.received",
             // Removes the addresses and ends the process, on any thread.
             "FaultHandler.fault");
 
@@ -213,6 +198,15 @@ class ArchitectureTest {
         }
     }
 
+    /** With the order of the groups, this separates the two sides: neither uses the other. */
+    @ArchTest
+    static final ArchRule vipsAreServedWithoutStorageAndRaft = noClasses()
+            .that()
+            .resideInAnyPackage(packagesOf(List.of("placement", "serving", "status")))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(packagesOf(List.of("storage", "raft")));
+
     @ArchTest
     static final ArchRule onlyLayer2AndItsWiringKnowArp = onlyIn(
             "..agent.serving.layer2..",
@@ -220,9 +214,7 @@ class ArchitectureTest {
             "..agent.serving.local..",
             "..agent.status..",
             "..agent.linux..",
-            "..agent.app..",
-            "..agent.elect..",
-            "..agent.cli..");
+            "..agent.app..");
 
     @ArchTest
     static final ArchRule jnaOnlyInLinux = onlyIn(
@@ -241,22 +233,17 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule httpServerOnlyInRest = onlyIn("com.sun.net.httpserver..", "..agent.net.rest..");
 
-    @ArchTest
-    static final ArchRule picocliOnlyInCli = onlyIn("picocli..", "..agent.cli..");
-
     /** Agents talk to each other by the Raft log and in datagrams, never by REST. */
     @ArchTest
-    static final ArchRule theRestClientOnlyInCli = onlyIn("dev.quorumvip.client..", "..agent.cli..");
-
-    @ArchTest
-    static final ArchRule logbackOnlyInCli = onlyIn("ch.qos.logback..", "..agent.cli..");
+    static final ArchRule theRestClientIsNotUsed =
+            noClasses().should().dependOnClassesThat().resideInAPackage("dev.quorumvip.client..");
 
     @ArchTest
     static final ArchRule micrometerOnlyWhereMetricsAreMadeAndShown = noClasses()
             .that()
             .resideOutsideOfPackages("..agent.runtime.metrics..", "..agent.net.rest..")
             .and()
-            .doNotBelongToAnyOf(Agent.class, ElectLifecycle.class)
+            .doNotBelongToAnyOf(Agent.class)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.micrometer..");
@@ -272,9 +259,7 @@ class ArchitectureTest {
             "..agent.storage.definition..",
             "..agent.app.config..",
             "..agent.net.rest..",
-            "..agent.model.check..",
-            "..agent.elect.config..",
-            "..agent.elect.consul..");
+            "..agent.model.check..");
 
     @ArchTest
     static final ArchRule theCoreReadsNoClock = noClasses()
@@ -304,13 +289,8 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("java.util.concurrent..");
 
-    /** {@link Threads} decides what an exception does. An executor may be created with one of its factories. */
     @ArchTest
-    static final ArchRule onlyThreadsCreatesThreads = noClasses()
-            .that()
-            .doNotBelongToAnyOf(Threads.class)
-            .should()
-            .accessTargetWhere(DescribedPredicate.describe("creates a thread", ArchitectureTest::createsThread));
+    static final ArchRule onlyThreadsCreatesThreads = ProgramRules.ONLY_THREADS_CREATES_THREADS;
 
     @ArchTest
     static final ArchRule onlyStandInDutiesAskWhichThreadRuns =
@@ -360,9 +340,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "..agent.app.node..",
                     "..agent.app.member..",
-                    "..agent.app.warmup..",
                     "..agent.net.rest..",
-                    "..agent.cli..",
                     "..agent.linux",
                     "..agent.linux.clock..",
                     "..agent.linux.netlink..",
@@ -393,66 +371,12 @@ class ArchitectureTest {
             .resideInAnyPackage(CORE)
             .should(catchEverything());
 
-    /** Election by Consul is independent of the agents' protocol and state. */
+    /** Adapters are chosen only where the agent is assembled. */
     @ArchTest
-    static final ArchRule theElectorKnowsNoAgent = noClasses()
-            .that()
-            .resideInAPackage("..agent.elect..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "..agent.app.node..",
-                    "..agent.app.member..",
-                    "..agent.app.warmup..",
-                    "..agent.raft..",
-                    "..agent.runtime.log..",
-                    "..agent.quorum.session..",
-                    "..agent.placement..",
-                    "..agent.quorum.membership..",
-                    "..agent.quorum.founding..",
-                    "..agent.quorum.lifecycle..",
-                    "..agent.quorum.recovery..",
-                    "..agent.serving.layer2.conflict..",
-                    "..agent.model.events..",
-                    "..agent.net.datagram..",
-                    "..agent.storage..",
-                    "..agent.cli..");
-
-    @ArchTest
-    static final ArchRule noAgentKnowsTheElector = noClasses()
-            .that()
-            .resideOutsideOfPackages("..agent.elect..", "..agent.cli..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("..agent.elect..");
-
-    /** Its decisions depend only on its arguments, so it can be tested without a network. */
-    @ArchTest
-    static final ArchRule theElectionWaitsForNothing = noClasses()
-            .that()
-            .resideInAnyPackage("..agent.elect.election..", "..agent.elect.hold..")
-            .should()
-            .callMethod(System.class, "currentTimeMillis")
-            .orShould()
-            .callMethod(System.class, "nanoTime")
-            .orShould()
-            .dependOnClassesThat()
-            .belongToAnyOf(Thread.class, java.util.Timer.class)
-            .orShould()
-            .dependOnClassesThat()
-            .resideInAnyPackage("java.util.concurrent..", "java.net.http..", "java.nio..");
-
-    /**
-     * Adapters are chosen only where the agent or the elector is assembled, and by commands that inspect a machine
-     * without an agent.
-     */
-    @ArchTest
-    static final ArchRule adaptersAreChosenByAppElectAndCliAlone = noClasses()
+    static final ArchRule adaptersAreChosenByAppAlone = noClasses()
             .that()
             .resideOutsideOfPackages(
                     "..agent.app..",
-                    "..agent.elect",
-                    "..agent.cli..",
                     "..agent.linux..",
                     "..agent.storage..",
                     "..agent.net..",
@@ -507,8 +431,8 @@ class ArchitectureTest {
 
     @ArchTest
     static void noLogicReadsOurSentences(JavaClasses unused) {
-        Stream<Path> modules =
-                Stream.of("agent", "agent-api", "operator").map(name -> Path.of("..", name, "src/main/java"));
+        Stream<Path> modules = Stream.of("agent", "agent-api", "elect", "cli", "operator")
+                .map(name -> Path.of("..", name, "src/main/java"));
         assertThat(Sentences.readers(modules))
                 .isSubsetOf(
                         "AgentText",
@@ -520,13 +444,13 @@ class ArchitectureTest {
                         "Causes",
                         "ConsulClient",
                         "ConsulErrors",
-                        "InstalledDefinition",
-                        "NodeInformer",
+                        "NodeSummary",
                         "Program",
                         "Reason",
                         "Requests",
                         "StartFailure",
                         "StorageException",
+                        "VirtualIPReconciler",
                         "WriteObstacle");
     }
 
@@ -534,25 +458,9 @@ class ArchitectureTest {
     static final ArchRule packagesFormNoCycle =
             slices().matching("dev.quorumvip.agent.(**)").should().beFreeOfCycles();
 
-    /** Excludes test classes, whatever their output directory. */
-    static final class WithoutTests implements ImportOption {
-        private static final String TESTS = ArchitectureTest.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath();
-
-        @Override
-        public boolean includes(Location location) {
-            return !location.contains(TESTS);
-        }
-    }
-
-    /** The search ends at the adapters, and leaves out the implementation that {@code StandInDuties} chooses for the loop. */
     private static boolean isNotCheckedForTheStandIn(Call call) {
         Method target = call.target();
-        return Stream.of("linux", "raft", "storage", "net", "app.warmup", "elect")
-                        .anyMatch(target::isIn)
+        return Stream.of("linux", "raft", "storage", "net").anyMatch(target::isIn)
                 || NOT_CHECKED_FOR_THE_STAND_IN.contains(target.shortName())
                 || (call.isFrom("LeaseDuties") && target.className().equals("ClusterMember$LoopDuties"));
     }
@@ -604,31 +512,6 @@ class ArchitectureTest {
                 "are in consensus, other than " + List.of(allowed),
                 type -> type.getPackageName().equals(Consensus.class.getPackageName())
                         && Stream.of(allowed).noneMatch(type::isEquivalentTo));
-    }
-
-    private static boolean createsThread(JavaAccess<?> access) {
-        if (!(access.getTarget() instanceof CodeUnitAccessTarget target)) {
-            return false;
-        }
-        JavaClass owner = target.getOwner();
-        String name = target.getName();
-        boolean constructor = name.equals("<init>");
-        List<String> parameters = target.getRawParameterTypes().stream()
-                .map(JavaClass::getSimpleName)
-                .toList();
-        if (owner.isAssignableTo(Thread.class)) {
-            return constructor
-                    || Set.of("ofPlatform", "ofVirtual", "startVirtualThread").contains(name);
-        } else if (owner.isEquivalentTo(Executors.class)) {
-            return name.contains("Scheduled") || (!name.equals("callable") && !parameters.contains("ThreadFactory"));
-        } else if (owner.isEquivalentTo(ThreadPoolExecutor.class)) {
-            return constructor && !parameters.contains("ThreadFactory");
-        } else if (owner.isEquivalentTo(CompletableFuture.class)) {
-            return name.endsWith("Async") && !parameters.contains("Executor");
-        }
-        return constructor
-                && Stream.of(ScheduledThreadPoolExecutor.class, ForkJoinPool.class, java.util.Timer.class)
-                        .anyMatch(owner::isEquivalentTo);
     }
 
     private static ArchCondition<JavaCodeUnit> catchEverything() {

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ChartTest {
@@ -100,26 +102,6 @@ class ChartTest {
         assertThat(owner.getSecurityContext().getCapabilities().getAdd()).containsExactly("CHOWN", "DAC_OVERRIDE");
         assertThat(owner.getCommand()).contains("prepare-data", "/var/lib/quorumvip");
         assertThat(agent.getVolumeMounts()).noneMatch(mount -> mount.getName().equals("api-access"));
-    }
-
-    @Test
-    void anImageThatMayBeOfAnEarlierReleaseGetsACommandThatItHas() {
-        String digest = "image.digest=sha256:" + "0".repeat(64);
-        assertThat(initCommand("image.tag=0.4.0")).startsWith("/usr/bin/chown");
-        assertThat(initCommand("image.tag=mirrored")).startsWith("/usr/bin/chown");
-        assertThat(initCommand(digest)).startsWith("/usr/bin/chown");
-        assertThat(initCommand(digest, "image.tag=0.5.0")).contains("prepare-data");
-        assertThat(initCommand("image.tag=v0.10.1")).contains("prepare-data");
-        assertThat(initCommand("image.tag=1.0.0-rc.1")).contains("prepare-data");
-    }
-
-    private static List<String> initCommand(String... values) {
-        PodSpec pod = Chart.render(values)
-                .only(DaemonSet.class)
-                .getSpec()
-                .getTemplate()
-                .getSpec();
-        return pod.getInitContainers().getFirst().getCommand();
     }
 
     @Test
@@ -229,6 +211,38 @@ class ChartTest {
         assertThat(update.getMaxUnavailable().getIntVal()).isEqualTo(1);
         assertThat(Chart.render().only(Deployment.class).getSpec().getStrategy())
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, CriticalAddonsOnly, NoExecute, true",
+        "false, node-role.kubernetes.io/etcd, NoExecute, true",
+        "false, node.kubernetes.io/not-ready, NoSchedule, false",
+        "false, node.kubernetes.io/not-ready, NoExecute, false",
+        "true, CriticalAddonsOnly, NoExecute, true",
+        "true, node.kubernetes.io/not-ready, NoSchedule, true",
+        "true, node.kubernetes.io/not-ready, NoExecute, true",
+        "true, node.kubernetes.io/network-unavailable, NoSchedule, true",
+        "true, node.cloudprovider.kubernetes.io/uninitialized, NoSchedule, true",
+        "true, node.kubernetes.io/unreachable, NoExecute, false",
+        "true, node.kubernetes.io/unschedulable, NoSchedule, false"
+    })
+    void operatorStaysOnNodesThatMayWaitForAVirtualIp(boolean hostNetwork, String taint, String effect, boolean stays) {
+        Rendered rendered = hostNetwork ? Chart.render("operator.hostNetwork=true") : Chart.render();
+        List<Toleration> matching =
+                rendered.only(Deployment.class).getSpec().getTemplate().getSpec().getTolerations().stream()
+                        .filter(toleration -> taint.equals(toleration.getKey()))
+                        .filter(toleration -> toleration.getEffect() == null || effect.equals(toleration.getEffect()))
+                        .toList();
+
+        assertThat(!matching.isEmpty() && matching.stream().allMatch(each -> each.getTolerationSeconds() == null))
+                .isEqualTo(stays);
+    }
+
+    @Test
+    void theUninstallGuardIsOnUnlessItIsSwitchedOff() {
+        assertThat(Chart.render("uninstallGuard=null").yaml()).contains("kind: ValidatingAdmissionPolicy");
+        assertThat(Chart.render("uninstallGuard=false").yaml()).doesNotContain("ValidatingAdmissionPolicy");
     }
 
     @Test

@@ -10,9 +10,6 @@ import org.junit.jupiter.api.Test;
 class InstallManifestTest {
     static final Path DIRECTORY = Path.of("../deploy").toAbsolutePath();
 
-    /** Not in the chart, because {@code helm uninstall} keeps the CRDs and the operator's last rights. */
-    private static final Path GUARD = Path.of("src/test/resources/uninstall-guard.yaml");
-
     private static final String HEAD = """
             # Generated from charts/quorum-vip with its default values by InstallManifestTest. Change the chart instead.
             apiVersion: v1
@@ -29,7 +26,7 @@ class InstallManifestTest {
         // Helm does not manage these objects.
         String chart =
                 Chart.template().replaceAll("(?m)^ *(helm.sh/chart: .*|app.kubernetes.io/managed-by: Helm)\n", "");
-        String wanted = HEAD + chart.strip() + "\n" + Files.readString(GUARD);
+        String wanted = HEAD + chart.strip() + "\n";
         Files.writeString(Path.of("target/install.yaml"), wanted);
 
         assertThat(DIRECTORY.resolve("install.yaml"))

@@ -1,6 +1,7 @@
 package dev.quorumvip.charts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
 import dev.quorumvip.kubetesting.ApiServerExtension;
@@ -32,6 +33,13 @@ class InstallationIT {
     /** The API server looks for the new kind of a policy's parameters every 30 s. */
     private static final Duration POLICY_LOADED = Duration.ofMinutes(2);
 
+    private static final String IN_USE = """
+            apiVersion: quorumvip.io/v1alpha1
+            kind: VirtualIP
+            metadata: {name: web, finalizers: [quorumvip.io/off-the-wire]}
+            spec: {addresses: [192.0.2.5/24]}
+            """;
+
     private static String kubectl(String arguments) {
         return KUBE.server().kubectl().run(arguments.split(" ", -1));
     }
@@ -60,6 +68,12 @@ class InstallationIT {
         KUBE.server().kubectl().awaitServed("virtualips.quorumvip.io", "virtualippools.quorumvip.io");
     }
 
+    private static void deleteVirtualIps() {
+        kubectl("delete virtualips --all --wait=false");
+        // As the operator does.
+        kubectl("patch virtualip web --type=merge --patch={\"metadata\":{\"finalizers\":null}}");
+    }
+
     @BeforeEach
     void deleteCrds() {
         kubectl("delete --ignore-not-found " + CRDS);
@@ -68,8 +82,7 @@ class InstallationIT {
     /** Other classes use the same server. */
     @AfterEach
     void uninstall() {
-        kubectl(
-                "delete --ignore-not-found validatingadmissionpolicybinding,validatingadmissionpolicy quorum-vip-uninstall");
+        kubectl("delete validatingadmissionpolicybinding,validatingadmissionpolicy --all");
         kubectl("delete serviceaccount,clusterrole,clusterrolebinding,role,rolebinding,daemonset,deployment"
                 + " --all-namespaces --selector=app.kubernetes.io/instance=" + Chart.RELEASE);
     }
@@ -131,12 +144,7 @@ class InstallationIT {
                 .replaceFirst("\n  name: quorum-vip\n", "\n  name: deleted\n");
         apply(manifest);
         awaitCrds();
-        apply("""
-                apiVersion: quorumvip.io/v1alpha1
-                kind: VirtualIP
-                metadata: {name: web, finalizers: [quorumvip.io/off-the-wire]}
-                spec: {addresses: [192.0.2.5/24]}
-                """);
+        apply(IN_USE);
         Kubectl kubectl = KUBE.server().kubectl();
         awaitExitCode(1, "", "delete namespace deleted --dry-run=server");
 
@@ -145,17 +153,52 @@ class InstallationIT {
         assertThat(refused.exitCode()).isOne();
         assertThat(refused.output()).contains("the VirtualIP web still exists", "kubectl delete virtualips --all");
         assertThat(refused.output().lines().filter(line -> !line.startsWith("Error from server (Forbidden)")))
-                .hasSize(2)
-                .allMatch(line -> line.startsWith("validatingadmissionpolicy"));
+                .hasSize(4)
+                .allMatch(line -> line.startsWith("validatingadmissionpolicy") || line.contains("quorum-vip-reader"));
 
         apply(manifest);
-        kubectl("delete virtualips --all --wait=false");
-        // As the operator does.
-        kubectl("patch virtualip web --type=merge --patch={\"metadata\":{\"finalizers\":null}}");
+        deleteVirtualIps();
         awaitExitCode(0, manifest, "delete --dry-run=server -f -");
         Kubectl.Outcome deleted = kubectl.attempt(manifest, "delete", "--wait=false", "-f", "-");
         assertThat(deleted.exitCode()).as(deleted.output()).isZero();
         kubectl("wait --for=delete " + CRDS);
+    }
+
+    @Test
+    void helmUninstallAndDeletingTheNamespaceAreRefusedWholeWhileAVirtualIpExists() {
+        Path kubeconfig = KUBE.server().adminKubeconfig();
+        Chart.helm()
+                .install()
+                .withName("used")
+                .withNamespace("used")
+                .createNamespace()
+                .withKubeConfig(kubeconfig)
+                .set("pools.lan.addresses[0]", "192.0.2.100-192.0.2.120")
+                .call();
+        apply(IN_USE);
+        awaitExitCode(1, "", "delete namespace used --dry-run=server");
+        String objects = "get -n used -l app.kubernetes.io/instance=used -o jsonpath={.items[*].metadata.uid} "
+                + "daemonset,deployment,role,clusterrole,vippool,validatingadmissionpolicy,validatingadmissionpolicybinding";
+        String before = kubectl(objects);
+        Runnable uninstall = () -> Helm.uninstall("used")
+                .withNamespace("used")
+                .withKubeConfig(kubeconfig)
+                .call();
+
+        assertThatThrownBy(uninstall::run).hasMessageContaining("the VirtualIP web still exists");
+
+        assertThat(kubectl(objects)).isEqualTo(before);
+        assertThat(kubectl("get -n used secret -l owner=helm -o jsonpath={.items[*].metadata.labels.status}"))
+                .isEqualTo("deployed");
+        kubectl("delete namespace kube-node-lease --dry-run=server");
+        // A rollback may delete this role.
+        kubectl("delete clusterrole used-quorum-vip-reader --dry-run=server");
+
+        deleteVirtualIps();
+        awaitExitCode(0, "", "delete namespace used --dry-run=server");
+        uninstall.run();
+        assertThat(kubectl("get -n used -o name daemonset,role,validatingadmissionpolicy"))
+                .isEmpty();
     }
 
     @Test

@@ -32,6 +32,8 @@ class UpgradeGuardIT {
                 .withName("guard")
                 .withNamespace("default")
                 .withKubeConfig(KUBE.server().adminKubeconfig())
+                // The release stays on the server, which other classes use too.
+                .set("uninstallGuard", false)
                 .call();
         StringBuilder yaml = new StringBuilder("{apiVersion: v1, kind: ServiceAccount, metadata: {name: agent}}\n");
         for (int number = 1; number <= 3; number++) {
@@ -90,7 +92,8 @@ class UpgradeGuardIT {
                 .upgrade()
                 .withName("guard")
                 .withNamespace("default")
-                .withKubeConfig(KUBE.server().adminKubeconfig());
+                .withKubeConfig(KUBE.server().adminKubeconfig())
+                .set("uninstallGuard", false);
         for (String value : values.replace("TERM", TERM).split(" ", -1)) {
             int equals = value.indexOf('=');
             upgrade.set(value.substring(0, equals), value.substring(equals + 1));

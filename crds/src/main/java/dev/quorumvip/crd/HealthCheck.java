@@ -128,7 +128,7 @@ public record HealthCheck(
         startDelay = startDelay == null ? "0s" : startDelay;
     }
 
-    /** A check with the fields of 0.2.0. */
+    /** A check of the kind HTTP, TCP or exec. */
     public HealthCheck(
             String name,
             @Nullable HttpCheck http,

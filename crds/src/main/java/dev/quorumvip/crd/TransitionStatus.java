@@ -34,16 +34,4 @@ public record TransitionStatus(
         @JsonPropertyDescription(
                 "The outage for clients in milliseconds, which is durationMillis plus the detection time. Absent if the outage is unknown.")
         @Nullable
-        Long clientOutageMillis) {
-    /** A transition with the fields of 0.2.0. */
-    public TransitionStatus(
-            @Nullable String from,
-            @Nullable String to,
-            @Nullable String reason,
-            @Nullable Instant detectedAt,
-            @Nullable Instant boundAt,
-            @Nullable Instant announcedAt,
-            @Nullable Long durationMillis) {
-        this(from, to, reason, detectedAt, boundAt, announcedAt, durationMillis, null);
-    }
-}
+        Long clientOutageMillis) {}

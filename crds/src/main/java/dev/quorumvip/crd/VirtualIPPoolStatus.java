@@ -44,15 +44,4 @@ public record VirtualIPPoolStatus(
     public VirtualIPPoolStatus {
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
     }
-
-    /** A status with the fields of 0.4.0. */
-    public VirtualIPPoolStatus(
-            @Nullable Long observedGeneration,
-            @Nullable String addressSummary,
-            @Nullable Long assigned,
-            @Nullable Long availableIPv4,
-            @Nullable Long availableIPv6,
-            List<Condition> conditions) {
-        this(observedGeneration, addressSummary, assigned, availableIPv4, availableIPv6, conditions, null);
-    }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record VirtualIPSpec(
         @JsonPropertyDescription(
                 "A list of 1 to 64 addresses with their prefix lengths, such as 192.0.2.5/24 or 2001:db8::5/64. All"
-                        + " addresses are always on the same node. More than 8 addresses require agents of version 0.3.0 or later.")
+                        + " addresses are always on the same node.")
         @Required
         @Size(min = 1, max = 64)
         @ValidationRule(
@@ -194,48 +194,5 @@ public record VirtualIPSpec(
         paused = paused != null && paused;
         lockDelay = lockDelay == null ? "1s" : lockDelay;
         ports = ports == null ? List.of() : List.copyOf(ports);
-    }
-
-    /** As in 0.2.0. */
-    public VirtualIPSpec(
-            List<String> addresses,
-            @Nullable String interfaceName,
-            Boolean interfaceBySubnet,
-            Map<String, String> nodeSelector,
-            List<NodeExpression> nodeExpressions,
-            List<String> preferredNodes,
-            Preemption preemption,
-            List<HealthCheck> healthChecks,
-            NoneHealthyPolicy ifNoneHealthy,
-            Announcement announcement,
-            ConflictPolicy conflictPolicy,
-            @Nullable Failover failover,
-            QuorumLossPolicy onQuorumLoss,
-            Boolean paused,
-            String lockDelay,
-            @Nullable String gateway,
-            List<String> ports,
-            @Nullable Egress egress) {
-        this(
-                addresses,
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                nodeExpressions,
-                preferredNodes,
-                preemption,
-                healthChecks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failover,
-                onQuorumLoss,
-                paused,
-                lockDelay,
-                gateway,
-                ports,
-                egress,
-                null,
-                null);
     }
 }

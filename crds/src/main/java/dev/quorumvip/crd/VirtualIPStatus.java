@@ -67,22 +67,4 @@ public record VirtualIPStatus(
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
     }
-
-    /** With only the fields of 0.2.0. */
-    public VirtualIPStatus withoutNewerFields() {
-        return new VirtualIPStatus(
-                observedGeneration,
-                revision,
-                addresses,
-                addressSummary,
-                holder,
-                eligibleNodes,
-                transitions,
-                lastTransition,
-                nodes,
-                lastSeen,
-                conditions,
-                null,
-                null);
-    }
 }

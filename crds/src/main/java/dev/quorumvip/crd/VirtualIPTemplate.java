@@ -83,41 +83,6 @@ public record VirtualIPTemplate(
         lockDelay = lockDelay == null ? "1s" : lockDelay;
     }
 
-    /** As in 0.2.0. */
-    public VirtualIPTemplate(
-            @Nullable String interfaceName,
-            Boolean interfaceBySubnet,
-            Map<String, String> nodeSelector,
-            List<NodeExpression> nodeExpressions,
-            List<String> preferredNodes,
-            Preemption preemption,
-            List<HealthCheck> healthChecks,
-            NoneHealthyPolicy ifNoneHealthy,
-            Announcement announcement,
-            ConflictPolicy conflictPolicy,
-            @Nullable Failover failover,
-            QuorumLossPolicy onQuorumLoss,
-            String lockDelay,
-            @Nullable String gateway) {
-        this(
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                nodeExpressions,
-                preferredNodes,
-                preemption,
-                healthChecks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failover,
-                onQuorumLoss,
-                lockDelay,
-                gateway,
-                null,
-                null);
-    }
-
     /** The template after which a virtual IP of this spec was made. */
     public static VirtualIPTemplate of(VirtualIPSpec spec) {
         ObjectNode json = JSON.valueToTree(spec);
@@ -138,6 +103,13 @@ public record VirtualIPTemplate(
     public VirtualIPTemplate staying() {
         ObjectNode json = JSON.valueToTree(this);
         return JSON.convertValue(json.putPOJO("ifNoneHealthy", NoneHealthyPolicy.STAY), VirtualIPTemplate.class);
+    }
+
+    /** This template with other preferred nodes. */
+    public VirtualIPTemplate preferring(List<String> nodes, Preemption when) {
+        ObjectNode json = JSON.valueToTree(this);
+        return JSON.convertValue(
+                json.putPOJO("preferredNodes", nodes).putPOJO("preemption", when), VirtualIPTemplate.class);
     }
 
     /**

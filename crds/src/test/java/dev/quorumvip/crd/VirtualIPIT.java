@@ -315,7 +315,7 @@ class VirtualIPIT {
                 List.of("n1", "n2"),
                 7L,
                 new TransitionStatus(
-                        "n2", "n1", "SESSION_EXPIRED", bound.minusMillis(29), bound, bound.plusMillis(2), 31L),
+                        "n2", "n1", "SESSION_EXPIRED", bound.minusMillis(29), bound, bound.plusMillis(2), 31L, null),
                 List.of(
                         new NodeStatus("n1", true, List.of(), null),
                         new NodeStatus("n2", true, List.of(), "02:4d:00:00:00:01"),

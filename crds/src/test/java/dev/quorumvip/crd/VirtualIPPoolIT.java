@@ -60,6 +60,9 @@ class VirtualIPPoolIT {
         assertThat((Object) YAML.unmarshal(json, Map.class)).isEqualTo(YAML.unmarshal("""
                 addresses: [192.0.2.96/28]
                 autoAssign: true
+                confineNamespaces: false
+                priority: 0
+                shareAcrossNamespaces: false
                 template:
                   announcement: {count: 5, interval: 100ms, refresh: 10s}
                   conflictPolicy: Refuse
@@ -79,6 +82,7 @@ class VirtualIPPoolIT {
                 "{addresses: [192.0.2.0/24, 192.0.2.5/32, 192.0.2.100-192.0.2.120, 192.0.2.9-192.0.2.9]}",
                 "{addresses: [\"2001:db8::/64\", \"2001:db8::100-2001:db8::1ff\"]}",
                 "{addresses: [\"2001:db8::9-2001:db8::1\"]}",
+                "{addresses: [192.0.2.0/24], namespaceSelector: {team: a}, confineNamespaces: true, priority: -5, shareAcrossNamespaces: true}",
                 "{addresses: [9.255.255.255-10.0.0.0], autoAssign: false, serviceNamespaces: [web, db], serviceSelector: {tier: front}}",
                 "{addresses: [192.0.2.0/24], template: {interface: \"eth*\", failover: {profile: Fast}, healthChecks: [{name: proxy, http: {port: 10256, path: /healthz}}]}}",
             })
@@ -91,6 +95,7 @@ class VirtualIPPoolIT {
             delimiter = '|',
             value = {
                 "{autoAssign: true}|spec.addresses: Required value",
+                "{addresses: [192.0.2.0/24], confineNamespaces: true}|spec.confineNamespaces: Forbidden: requires serviceNamespaces or namespaceSelector",
                 "{addresses: []}|spec.addresses in body should have at least 1 items",
                 "{addresses: [192.0.2.5]}|'192.0.2.5' is neither a CIDR, such as 192.0.2.96/28, nor a range",
                 "{addresses: [192.0.2.0/24, web]}|'web' is neither a CIDR",
@@ -155,7 +160,8 @@ class VirtualIPPoolIT {
                         .withReason("Accepted")
                         .withMessage("")
                         .withLastTransitionTime("2026-01-01T10:00:00Z")
-                        .build())));
+                        .build()),
+                null));
         KUBE.admin().resource(pool).updateStatus();
 
         assertThat(KUBE.server().kubectl().run("get", "vippool", "-o", "wide"))

@@ -67,6 +67,11 @@ abstract class ClusterFixture {
     final AfterTestExecutionCallback noticeFailure =
             context -> spoilt = spoilt || context.getExecutionException().isPresent();
 
+    /** Discards the cluster and its network after this test. */
+    final void spoil() {
+        spoilt = true;
+    }
+
     int nodeCount() {
         return 3;
     }
@@ -111,16 +116,8 @@ abstract class ClusterFixture {
         serve();
     }
 
-    /** The feature level rises within seconds only as long as no agent has restarted. */
     final void awaitFounded() {
         assertThat(cluster.awaitFounded(PATIENCE)).as(cluster::condition).isTrue();
-        awaitNewestFeatureLevel();
-    }
-
-    final void awaitNewestFeatureLevel() {
-        awaitTrue(
-                "all agents know the newest feature level",
-                () -> cluster.running().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
     }
 
     /** Has a cluster without any VIP serve the one that is watched. */

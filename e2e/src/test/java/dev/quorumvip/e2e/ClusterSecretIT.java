@@ -53,7 +53,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         }
     }
 
-    /** The node hears nobody, so it also shows that a restarted agent is closed before it has learnt the feature level. */
+    /** The node hears nobody. */
     @Test
     void anAgentWithAnotherSecretGetsNothingThroughAndBothSidesSayWhy() throws Exception {
         Node leader = awaitLeader("a node leads", any -> true);

@@ -62,9 +62,6 @@ class ConnectionsIT extends ClusterFixture {
         assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
         cluster.start(spare(), cluster.optionsAlone(spare()).joining(nodes().subList(0, 3)));
         awaitAllReady();
-        awaitTrue(
-                "all members know feature level 3",
-                () -> nodes().stream().allMatch(node -> rest(node).metric("quorumvip_feature_level", "") >= 3));
         containers = PublishedService.publish(network, VIPS);
         nodes().forEach(node -> VIPS.forEach(vip -> translate(node, vip)));
         // As ufw and firewalld do.

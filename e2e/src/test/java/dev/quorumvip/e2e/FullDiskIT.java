@@ -7,11 +7,13 @@ import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,7 +57,7 @@ class FullDiskIT extends DiskFixture {
         Node victim = node(3);
         AgentProcess agent = Objects.requireNonNull(agents.get(victim));
 
-        fill(filler(agent));
+        exhaust(filler(agent));
         boolean ended = Cluster.await(PATIENCE, () -> {
             // Each is an entry in everybody's log.
             rest(node(1)).request("PUT", "/v1/vips/other", OTHER);
@@ -73,7 +75,7 @@ class FullDiskIT extends DiskFixture {
     void aStandbyWhoseDiskFillsUpDoesNotCountUntilItHasRoom() throws Exception {
         awaitTrue("the log is quiet", this::logIsQuiet);
         Path filler = filler(Objects.requireNonNull(agents.get(node(2))));
-        fill(filler);
+        exhaust(filler);
 
         new Advice(cluster).awaitFinding(node(1), FindingCode.DISK_FAILING);
         awaitTrue("no failure is survived", () -> survived() == 0);
@@ -86,6 +88,17 @@ class FullDiskIT extends DiskFixture {
         awaitTrue("a failure is survived", () -> survived() == 1);
     }
 
+    @Test
+    void aFailoverUsesTheReserve() throws Exception {
+        Path filler = filler(Objects.requireNonNull(agents.get(node(2))));
+        fill(filler);
+        new Advice(cluster).awaitFinding(node(1), FindingCode.DISK_FAILING);
+        assertThat(survived()).isEqualTo(1);
+
+        Objects.requireNonNull(agents.get(node(3))).kill();
+        awaitMovedFrom(node(3));
+    }
+
     private int survived() {
         return rest(node(1)).status().at("/failureTolerance/failures").asInt(-1);
     }
@@ -95,7 +108,7 @@ class FullDiskIT extends DiskFixture {
         // An entry between the filling of the two disks would leave the first node behind, and that one would end.
         awaitTrue("the log is quiet", this::logIsQuiet);
         Instant full = Instant.now();
-        agents.values().forEach(agent -> fill(filler(agent)));
+        agents.values().forEach(agent -> exhaust(filler(agent)));
 
         assertThat(rest(node(1)).request("PUT", "/v1/vips/other", OTHER).status())
                 .isEqualTo(503);
@@ -130,9 +143,17 @@ class FullDiskIT extends DiskFixture {
         return Path.of("/proc/" + agent.pid() + "/root" + disk(), "filler");
     }
 
+    /** Fills the disk, and also the space that the agent has set aside. */
+    private static void exhaust(Path filler) {
+        File reserve = filler.resolveSibling("reserve").toFile();
+        do {
+            fill(filler);
+        } while (reserve.delete());
+    }
+
     private static void fill(Path file) {
         byte[] block = new byte[4096];
-        try (OutputStream filler = Files.newOutputStream(file)) {
+        try (OutputStream filler = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (true) {
                 filler.write(block);
             }

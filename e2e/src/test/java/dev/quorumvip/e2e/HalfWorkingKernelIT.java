@@ -92,27 +92,23 @@ class HalfWorkingKernelIT extends ClusterFixture {
     }
 
     @Test
-    void standbysWithoutArpOnLoopbackDoNotCountUntilTheAdviceIsFollowed() {
+    void machinesWithoutArpOnLoopbackServeAndFailOver() {
         Node holder = holder();
-        List<Node> standbys = allBut(holder);
         Instant since = Instant.now();
 
-        standbys.forEach(node -> node.namespace().ip("link", "set", "lo", "arp", "off"));
+        nodes().forEach(node -> node.namespace().ip("link", "set", "lo", "arp", "off"));
 
-        awaitTrue(
-                "neither is a standby",
-                () -> unable("default")
-                        .equals(standbys.stream()
-                                .map(node -> node + " FENCE_FAILING")
-                                .toList()));
-        assertThat(unable("six")).isEmpty();
-        awaitAsserted(() -> assertThat(findings()).contains("NOARP", "ip link set lo arp on"));
+        awaitAsserted(
+                () -> assertThat(findings()).contains("FENCE_USES_TRANSACTIONS", "NOARP", "ip link set lo arp on"));
         assertUninterrupted(holder, since);
-
-        standbys.forEach(node -> node.namespace().ip("link", "set", "lo", "arp", "on"));
-        awaitTrue("both are standbys again", () -> unable("default").isEmpty());
-        move("default", standbys.getFirst());
+        Fault.PAUSE.inject(cluster, holder);
         awaitMovedFrom(holder);
+        Fault.PAUSE.mend(cluster, holder);
+        awaitAllReady();
+        assertThat(unable("default")).isEmpty();
+
+        nodes().forEach(node -> node.namespace().ip("link", "set", "lo", "arp", "on"));
+        awaitAsserted(() -> assertThat(findings()).doesNotContain("FENCE_USES_TRANSACTIONS"));
     }
 
     private void serveIpv6On(Node node) {

@@ -176,7 +176,7 @@ class KeepalivedIT extends ClusterFixture {
                     .contains(
                             "allow-exec-checks lets anyone",
                             "allowed-check-commands: [",
-                            "[\"/usr/bin/test\", \"-e\", \"/sys/class/net/app0\"]");
+                            "[\"/usr/bin/test\", \"\u2039hidden\u203a\"]");
             assertThat(rest(node(1)).status().path("warnings").toString()).doesNotContain("allow-exec-checks");
             assertThat(cluster.cli(node(3), "doctor", "--allow-exec-checks").output())
                     .containsPattern("WARN +configuration +allow-exec-checks .* allowed-check-commands: ");

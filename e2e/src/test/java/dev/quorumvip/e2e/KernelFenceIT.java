@@ -219,6 +219,19 @@ class KernelFenceIT extends ClusterFixture {
     }
 
     @Test
+    void holdsWhenTheRulesetIsFlushedWhileTheAgentIsPaused() {
+        Node holder = holder();
+        Fault.PAUSE.inject(cluster, holder);
+        nft(holder, "flush", "ruleset");
+        // The address stays for ever, so only nftables can silence it.
+        holder.namespace().ip("address", "replace", VIP + "/32", "dev", Node.INTERFACE);
+        awaitMovedFrom(holder);
+        assertThat(reaches(holder.namespace())).isFalse();
+        Fault.PAUSE.mend(cluster, holder);
+        awaitAllReady();
+    }
+
+    @Test
     void staysAfterAKillAndAfterACleanStop() {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);

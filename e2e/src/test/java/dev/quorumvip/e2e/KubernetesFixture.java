@@ -97,7 +97,6 @@ abstract class KubernetesFixture extends ClusterFixture {
         awaitServed(Instant.now());
         awaitReadyOnHolder(NAME);
         awaitAllVote();
-        awaitNewestFeatureLevel();
     }
 
     /** So that a death leaves a majority: until the last change has settled, that is one of those from before it, too. */

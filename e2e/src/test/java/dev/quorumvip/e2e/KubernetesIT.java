@@ -299,34 +299,6 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(awaitReadyOnHolder(NAME).lastSeen()).isNull();
     }
 
-    @Test
-    void statusIsWrittenWithTheCrdOfAnEarlierRelease() throws Exception {
-        String crd = "crd/virtualips.quorumvip.io";
-        String field = "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/quorum";
-        kubernetes
-                .kubectl()
-                .run("patch", crd, "--type=json", "-p", "[{\"op\": \"remove\", \"path\": \"" + field + "\"}]");
-        awaitStatus(NAME, "lacks the field", status -> status.quorum() == null);
-
-        apply("old", "{addresses: [10.77.0.59/24]}");
-
-        awaitCondition("old", ConditionType.READY, "True Held");
-        kubernetes.kubectl().run("delete", "virtualip", "old", "--timeout=30s");
-        kubernetes
-                .kubectl()
-                .run(
-                        "apply",
-                        "-f",
-                        Launcher.path()
-                                .resolveSibling("../charts/quorum-vip/crds")
-                                .normalize()
-                                .toString());
-        // This operator would leave the newer fields out for another minute, and the next test may need them.
-        assertThat(operator.terminate()).isZero();
-        operator = startOperator("operator-1");
-        awaitStatus(NAME, "has the field again", status -> status.quorum() != null);
-    }
-
     private static String output(dev.quorumvip.e2e.kube.OperatorReplica replica) {
         try {
             return replica.output();

@@ -90,12 +90,15 @@ class KubernetesQuorumIT extends KubernetesFixture {
                 .withName(TestApiServer.RELEASE)
                 .withNamespace(TestApiServer.NAMESPACE)
                 .withKubeConfig(kubeconfig)
+                // The release stays on the server, which other classes use too.
+                .set("uninstallGuard", false)
                 .call();
         kubernetes.kubectl().run("label", "--overwrite", "node", "n1", "vip=here");
         Runnable narrow = () -> chart.upgrade()
                 .withName(TestApiServer.RELEASE)
                 .withNamespace(TestApiServer.NAMESPACE)
                 .withKubeConfig(kubeconfig)
+                .set("uninstallGuard", false)
                 .set("agent.nodeSelector.vip", "here")
                 .call();
 
@@ -122,6 +125,9 @@ class KubernetesQuorumIT extends KubernetesFixture {
     void anAnnotationRecoversFromALostMajorityAndIsRefusedBefore() {
         awaitTrue("the cluster is recorded", () -> published().containsKey("clusterId"));
         String lost = published().get("clusterId");
+        // The Event quotes this, and so has to be shortened.
+        requestRecovery("x".repeat(2_000));
+        awaitEvent("RecoveryRefused", "xxx…");
         requestRecovery(lost);
         awaitEvent("RecoveryRefused", "a majority of the voters is still reachable");
         assertThat(configMap().getMetadata().getAnnotations()).doesNotContainKey("quorumvip.io/recover");
@@ -129,6 +135,12 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
         Node survivor = allBut(holder()).getFirst();
         allBut(survivor).forEach(cluster::kill);
+        var silent = awaitStatus(
+                NAME,
+                "has lost the quorum",
+                status -> condition(status, ConditionType.READY).equals("Unknown QuorumLost"));
+        assertThat(message(silent, ConditionType.READY)).doesNotContain("kubectl");
+        allBut(survivor).forEach(node -> kubernetes.setReachable(node, false));
         String advice = message(
                 awaitStatus(
                         NAME,
@@ -147,6 +159,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
         // With their old data, and without a shell on any host.
         allBut(survivor).forEach(cluster::start);
+        allBut(survivor).forEach(node -> kubernetes.setReachable(node, true));
         awaitSurvivesAFailure();
         assertThat(published().get("clusterId")).isNotEqualTo(lost);
     }

@@ -66,7 +66,6 @@ class ProviderIT extends ClusterFixture {
 
     private Path config(Node node) throws IOException {
         String yaml = """
-                http-access: admins
                 hooks: {default: {master: [/bin/sh, -c, 'echo $VIP_GRANT >> %s']}}
                 """.formatted(file(node, "grants"));
         if (node.number() < 3) {

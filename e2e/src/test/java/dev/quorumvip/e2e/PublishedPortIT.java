@@ -68,6 +68,13 @@ class PublishedPortIT extends ClusterFixture {
     }
 
     private static void addOtherRules(NetworkNamespace machine, String vip) {
+        addOtherNetfilterRules(machine, vip);
+        String family = vip.equals(VIP6) ? "-6" : "-4";
+        machine.ip(family, "rule", "add", "fwmark", "1", "lookup", "100");
+        machine.ip(family, "route", "add", "local", "default", "dev", "lo", "table", "100");
+    }
+
+    private static void addOtherNetfilterRules(NetworkNamespace machine, String vip) {
         boolean six = vip.equals(VIP6);
         String inside = PublishedService.containerAddress(vip);
         String iptables = (six ? "ip6tables" : "iptables") + " -t nat -A PREROUTING -d " + vip + " -p tcp --dport ";
@@ -83,8 +90,6 @@ class PublishedPortIT extends ClusterFixture {
                 }
                 """.formatted(vip, inside, PORT, STATELESS_PORT, INTERCEPTED_PORT);
         assertThat(nft(machine, rules.replace("FAMILY", six ? "ip6" : "ip"))).matches(Programs.Outcome::succeeded);
-        machine.ip(six ? "-6" : "-4", "rule", "add", "fwmark", "1", "lookup", "100");
-        machine.ip(six ? "-6" : "-4", "route", "add", "local", "default", "dev", "lo", "table", "100");
     }
 
     @Override
@@ -145,6 +150,32 @@ class PublishedPortIT extends ClusterFixture {
     void aMemberAndItsContainersReachTheRealHolder() throws Exception {
         Node holder = holder();
         awaitServedBy(holder, askFromInside(allBut(holder).getFirst()));
+    }
+
+    /** The file has the firewall's NAT rules, and begins as Debian's does. */
+    @Test
+    void aStandbyServesNothingWhileItsFirewallIsReloaded() throws Exception {
+        Node holder = holder();
+        Node standby = allBut(holder).getFirst();
+        Path firewall = cluster.directory().resolve("firewall.conf");
+        StringBuilder rules = new StringBuilder();
+        for (String table : List.of("ip docker", "ip6 docker")) {
+            rules.append(nft(standby, "list table " + table).output());
+        }
+        Files.writeString(firewall, "flush ruleset\n" + rules);
+        awaitServedBy(holder, askFromInside(standby));
+        Instant since = Instant.now();
+
+        assertThat(nft(standby, "-f", firewall.toString())).matches(Programs.Outcome::succeeded);
+        Thread.sleep(WATCHED);
+        Fault.PAUSE.inject(cluster, standby);
+        assertThat(nft(standby, "-f", firewall.toString())).matches(Programs.Outcome::succeeded);
+        Thread.sleep(WATCHED);
+
+        assertThat(flowsServedBy(standby, since)).isEmpty();
+        Fault.PAUSE.mend(cluster, standby);
+        VIPS.forEach(vip -> addOtherNetfilterRules(standby.namespace(), vip));
+        awaitAllReady();
     }
 
     @Test

@@ -221,22 +221,20 @@ class RealMachinesIT extends ClusterFixture {
         awaitReady(List.of(node));
         long id = rest(node).id();
         cluster.agent(node).kill();
-        // A session that is still open would be taken for the one that the restored agent opens.
+        cluster.wipe(node);
+        Files.move(backup, cluster.dataDir(node));
+
+        AgentProcess restored = cluster.start(node);
+
+        awaitTrue("it notices the rollback", () -> restored.output().contains("continuing as a new node"));
+        awaitReady(List.of(node));
+        assertThat(rest(node).id()).isNotEqualTo(id);
         awaitTrue(
-                "its session has ended",
+                "the former node is gone",
                 () -> rest(holder())
                         .members()
-                        .anyMatch(member -> member.path("id").asLong() == id
-                                && member.path("session").asText().equals("NONE")));
-        Path newer = cluster.directory().resolve("newer");
-        Files.move(cluster.dataDir(node), newer);
-        Files.move(backup, cluster.dataDir(node));
-        assertEndsForGood(cluster.start(node));
-
-        cluster.wipe(node);
-        Files.move(newer, cluster.dataDir(node));
-        cluster.start(node);
-        awaitReady(List.of(node));
+                        .noneMatch(member -> member.path("id").asLong() == id));
+        assertThat(cluster.awaitVoters(3, holder(), PATIENCE)).isTrue();
     }
 
     private static void assertEndsForGood(AgentProcess agent) {

@@ -38,7 +38,6 @@ class RecoveryIT extends ClusterFixture {
         cluster.found(nodes(), "--config", file.toString());
         awaitAllReady();
         awaitTrue("three vote", () -> haveSettled(3));
-        awaitNewestFeatureLevel();
         awaitTrue("the first VIP is set", () -> !rest(node(1)).vip().isEmpty());
         serve();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,23 +18,23 @@ class RestAccessIT {
     private static final int ROOT = 0;
     private static final int NOBODY = 65_534;
     private static final String LOCAL = "http://127.0.0.1:9900";
-    private static final String SECRET = "Bearer 0123456789";
+    private static final String SECRET = "0123456789";
     private static final String DEFINITION = """
-            {"address": "10.77.0.50/24", "healthChecks": [{"name": "a", "http": {"port": 1, "headers": {"Authorization": "%s"}}}]}""".formatted(SECRET);
+            {"address": "10.77.0.50/24", "healthChecks": [
+              {"name": "a", "http": {"port": 1, "path": "/ready?token=%1$s", "headers": {"Authorization": "Bearer %1$s"}}},
+              {"name": "b", "exec": {"command": ["/bin/false", "--password=%1$s"]}}]}""".formatted(SECRET);
 
     @Test
-    void onlyAdministratorsChangeTheClusterAndReadHeaders() throws Exception {
+    void onlyAdministratorsChangeTheClusterAndReadCredentials() throws Exception {
         try (TestNetwork network = TestNetwork.create(2);
                 Cluster cluster = Cluster.withLongLease(network, "RestAccessIT")) {
             Node guarded = network.nodes().getFirst();
             Node open = network.nodes().getLast();
             cluster.start(
                     guarded,
-                    cluster.optionsAlone(guarded)
-                            .foundedBy(List.of(guarded))
-                            .servingOn(":9900")
-                            .with("--http-access", "admins"));
-            cluster.start(open, cluster.optionsAlone(open).foundedBy(List.of(open)));
+                    cluster.optionsAlone(guarded).foundedBy(List.of(guarded)).servingOn(":9900"));
+            cluster.start(
+                    open, cluster.optionsAlone(open).foundedBy(List.of(open)).with("--http-access", "anyone"));
             assertThat(cluster.awaitReady(network.nodes(), LIMIT))
                     .as(cluster::condition)
                     .isTrue();
@@ -51,6 +52,7 @@ class RestAccessIT {
                     .endsWith("403");
             assertThat(curl(network.client(), ROOT, "-XDELETE", "http://" + guarded.address() + ":9900/v1/vips/web"))
                     .as("root of another machine")
+                    .contains("another machine", "http-access: anyone")
                     .endsWith("403");
             assertThat(curl(machine, ROOT, "-XDELETE", "-HOrigin: http://foreign.test", "-HHost: foreign.test", web))
                     .endsWith("403");
@@ -61,13 +63,48 @@ class RestAccessIT {
                         .as(path)
                         .isTrue();
                 assertThat(curl(machine, NOBODY, LOCAL + path))
-                        .contains("Authorization")
+                        .contains("Authorization", "/ready?", "/bin/false")
                         .doesNotContain(SECRET)
                         .endsWith("200");
             }
             assertThat(curl(machine, ROOT, "-HHost: foreign.test", web)).doesNotContain(SECRET);
-            assertThat(curl(machine, NOBODY, LOCAL + "/v1/health", LOCAL + "/v1/events?follow=false"))
+            cluster.awaitTrue(
+                    "the command is refused",
+                    () -> curl(machine, NOBODY, LOCAL + "/v1/health").contains("not allowed"));
+            assertThat(curl(
+                            machine,
+                            NOBODY,
+                            LOCAL + "/v1/health",
+                            LOCAL + "/v1/events?follow=false",
+                            LOCAL + "/metrics"))
                     .doesNotContain(SECRET);
+            assertThat(cluster.agent(guarded).output()).doesNotContain(SECRET);
+            assertThat(curl(
+                            machine,
+                            ROOT,
+                            "-XPUT",
+                            "-d",
+                            DEFINITION.replace("--password=" + SECRET, "\\u2039hidden\\u203a"),
+                            web))
+                    .as("a definition that was read without rights")
+                    .contains("has hidden arguments")
+                    .endsWith("400");
+
+            for (String nat : List.of("masquerade", "masquerade fully-random")) {
+                Programs.run(machine.inside(List.of(
+                        "nft",
+                        "add table inet gateway; add chain inet gateway out { type nat hook postrouting priority 100; };"
+                                + " flush chain inet gateway out; add rule inet gateway out tcp dport 9900 " + nat)));
+                for (String url : List.of(web, "http://[::1]:9900/v1/vips/web")) {
+                    assertThat(curl(machine, ROOT, "-XPUT", "-d", DEFINITION, url))
+                            .as(nat)
+                            .matches("(?s).*20[02]");
+                    assertThat(curl(machine, NOBODY, "-XDELETE", url))
+                            .as(nat)
+                            .contains("uid 65534")
+                            .endsWith("403");
+                }
+            }
             assertThat(curl(machine, ROOT, "-XDELETE", "-HHost: proxy.test", web))
                     .as("a proxy")
                     .endsWith("202");

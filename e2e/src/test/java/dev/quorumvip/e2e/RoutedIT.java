@@ -79,7 +79,6 @@ class RoutedIT {
         cluster.found(cluster.nodes(), "--bgp-ports", Bgp.OTHER_PORTS);
         assertThat(cluster.awaitFounded(PATIENCE)).as(cluster::condition).isTrue();
         service = new WatchedService(cluster, Duration.ofMillis(20));
-        await("the newest feature level", () -> cluster.rest(bird).hasNewestFeatureLevel());
         define("route");
         // A node fences the address once it knows the definition.
         await(

@@ -46,7 +46,6 @@ class RoutedSubnetIT {
         new Bgp(cluster, List.of(Daemon.BIRD, Daemon.FRR), Bgp.Peering.LINK_LOCAL).startAll();
         cluster.found(cluster.nodes(), "--bgp-ports", Bgp.OTHER_PORTS, "--bgp-peers", "fe80::%eth0");
         assertThat(cluster.awaitFounded(PATIENCE)).as(cluster::condition).isTrue();
-        cluster.awaitTrue("the newest feature level", () -> cluster.rest(first).hasNewestFeatureLevel());
     }
 
     @AfterAll

@@ -144,7 +144,7 @@ class ServiceChangesIT extends ServiceFixture {
         assertThat(vip("site").getSpec().ifNoneHealthy()).isEqualTo(NoneHealthyPolicy.RELEASE);
 
         pool("a-template", range + "{failover: {profile: Fast}}");
-        awaitDescribed("site", "VirtualIPNotAccepted", "Correct the template of the VirtualIPPool 'a-template'");
+        awaitDescribed("site", "VirtualIPNotAccepted", "correct the template of the VirtualIPPool 'a-template'");
         assertServed("site", "10.77.0.76");
         pool("a-template", range + "{}");
         awaitDescribed("site", "AddressServed", name);

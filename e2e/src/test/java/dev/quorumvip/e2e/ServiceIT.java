@@ -64,8 +64,7 @@ class ServiceIT extends ServiceFixture {
 
     @Test
     void withTheLocalPolicyItIsWhereEndpointsAreThoughTheApiServerIsDead() throws Exception {
-        service("shop", OURS + ", externalTrafficPolicy: Local");
-        int port = service("shop").getSpec().getHealthCheckNodePort();
+        int port = 31_999;
         Map<Node, HttpApplication> proxies = new LinkedHashMap<>();
         try {
             for (Node node : nodes()) {
@@ -74,6 +73,7 @@ class ServiceIT extends ServiceFixture {
                 proxy.answers(Manner.status(node.equals(node(3)) ? 503 : 200));
                 proxies.put(node, proxy);
             }
+            service("shop", OURS + ", externalTrafficPolicy: Local, healthCheckNodePort: " + port);
             awaitIngress("shop", FIRST);
             Node holder = answering();
             assertThat(holder).isNotEqualTo(node(3));
@@ -86,6 +86,10 @@ class ServiceIT extends ServiceFixture {
             awaitTrue("the address is on the other node with endpoints", wire.answersFromNowOn(other.mac()::equals));
             kubernetes.restart();
             awaitReadyOn(vip, other);
+            awaitTrue(
+                    "the Service has an Event of the failover",
+                    () -> events("shop", "FailedOver").stream()
+                            .anyMatch(note -> note.contains("from " + holder.name() + " to " + other.name())));
             delete("shop");
         } finally {
             for (HttpApplication proxy : proxies.values()) {

@@ -191,7 +191,7 @@ class StartIT extends ClusterFixture {
         String mounted = """
                 mkdir "$0/tmp"
                 mount -t tmpfs -o %s tmp "$0/tmp"
-                export XDG_CACHE_HOME="$0/tmp" JAVA_OPTS="$JAVA_OPTS -Djava.io.tmpdir=$0/tmp"
+                export XDG_CACHE_HOME="$0/tmp" JAVA_OPTS="${JAVA_OPTS:-} -Djava.io.tmpdir=$0/tmp"
                 exec "$@"
                 """.formatted(mountOption);
         List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-ec", mounted, own.toString()));

@@ -99,11 +99,25 @@ class StrayAddressIT {
     }
 
     @Test
-    void whatIsTypedInWhileAnotherHoldsItIsReportedUntilItIsGone() {
-        define("typed", "{\"address\":\"10.77.0.71/24\"}");
-        Node holder = awaitHeld("typed");
-        Node other = node(holder.equals(node(3)) ? 2 : 3);
-        type(other, "10.77.0.71/24");
+    void whatIsTypedInWhileAnotherHoldsItNeverAnswersAndIsReportedUntilItIsGone() throws Exception {
+        String vip = "10.77.0.71";
+        define("typed", "{\"address\":\"" + vip + "/24\"}");
+        awaitHeld("typed");
+        move("typed", node(1));
+        Node other = node(2);
+        for (Node standby : List.of(other, spare)) {
+            awaitTrue(
+                    standby + " knows of the claim",
+                    () -> standby.namespace()
+                            .attempt(List.of("nft", "list set arp quorumvip_8800 guarded"), PATIENCE)
+                            .output()
+                            .contains(vip));
+        }
+        watch(vip);
+        type(spare, vip + "/24");
+        Thread.sleep(LONG_ENOUGH);
+        run(spare, "ip address del " + vip + "/24 dev " + Node.INTERFACE);
+        type(other, vip + "/24");
         awaitRemedy("typed", other);
         new Advice(cluster).followAdvice(other, FindingCode.ADDRESS_CONFLICT, "ip address del 10.77.0.71/24");
         awaitTrue("the conflict is over", () -> conflict("typed").isNull());

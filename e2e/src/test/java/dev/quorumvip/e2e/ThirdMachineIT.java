@@ -31,7 +31,6 @@ class ThirdMachineIT extends ClusterFixture {
         awaitServed(Instant.now());
         cluster.start(node(2), options(node(2)));
         awaitReady(allBut(node(3)));
-        awaitNewestFeatureLevel();
     }
 
     @Override

@@ -55,7 +55,7 @@ class VerdictIT extends ClusterFixture {
         for (Node node : nodes()) {
             Path file = cluster.directory().resolve(node.name() + ".yaml");
             try {
-                Files.writeString(file, "http-access: admins\n" + HOOKS.getOrDefault(node.name(), ""));
+                Files.writeString(file, HOOKS.getOrDefault(node.name(), ""));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

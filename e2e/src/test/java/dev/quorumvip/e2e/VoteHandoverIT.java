@@ -18,10 +18,7 @@ class VoteHandoverIT extends ClusterFixture {
 
     @BeforeEach
     void prepare() {
-        awaitTrue(
-                "three vote, and know each other's release",
-                () -> haveSettled(3)
-                        && nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
+        awaitTrue("three vote", () -> haveSettled(3));
     }
 
     @Test

@@ -8,6 +8,8 @@ import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeIdentity;
+import dev.quorumvip.api.Obstacle;
+import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.Role;
@@ -25,9 +27,11 @@ import dev.quorumvip.operator.quorum.Roster;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +81,10 @@ public final class Samples {
                 state,
                 new QuorumStatus(cluster == null ? QuorumState.UNKNOWN : QuorumState.CONFIRMED, 5L),
                 leader == 0 ? null : new LeaderStatus(leader, "n" + leader, 1),
-                BALANCED);
+                BALANCED,
+                null,
+                null,
+                null);
     }
 
     public static MemberStatus member(int number, Map<String, String> labels, boolean drained, boolean live) {
@@ -91,7 +98,9 @@ public final class Samples {
                 drained,
                 live ? SessionState.OPEN : SessionState.NONE,
                 live,
-                number == 1);
+                number == 1,
+                null,
+                null);
     }
 
     /** A VirtualIP as the API server gives it back, of generation 1. */
@@ -122,7 +131,14 @@ public final class Samples {
                 false,
                 "1s",
                 owner,
-                generation);
+                generation,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** What agents say of {@link #virtualIp}. */
@@ -133,7 +149,7 @@ public final class Samples {
                 List.of("192.0.2.5/24"),
                 spec("kubernetes/uid-of-" + name, 1L, Map.of()),
                 state,
-                holder == null ? null : new HolderStatus(1, holder, "eth0", "02:00:00:00:00:01", NOON),
+                holder == null ? null : new HolderStatus(1, holder, "eth0", "02:00:00:00:00:01", NOON, null),
                 false,
                 Arrays.asList(unable),
                 null,
@@ -147,7 +163,7 @@ public final class Samples {
                 Reach.CONFIRMED,
                 "",
                 Optional.of(NOON),
-                Arrays.stream(vips).collect(Collectors.toMap(VipStatus::name, Function.identity())),
+                Arrays.stream(vips).collect(Collectors.toMap(VipStatus::name, vip -> among(members, vip))),
                 members.stream().collect(Collectors.toMap(MemberStatus::name, Function.identity())),
                 Optional.of(new Roster(
                         members.stream().map(MemberStatus::name).toList(),
@@ -155,7 +171,6 @@ public final class Samples {
                         List.of(),
                         new FailureTolerance((members.size() - 1) / 2, false, null))),
                 List.of(BALANCED),
-                2,
                 List.of(),
                 Optional.empty());
     }
@@ -169,8 +184,38 @@ public final class Samples {
                 Map.of(),
                 Optional.empty(),
                 List.of(BALANCED),
-                2,
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Adds the obstacles that agents report for these members. */
+    private static VipStatus among(List<MemberStatus> members, VipStatus vip) {
+        Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode();
+        for (MemberStatus member : members) {
+            Set<Obstacle> own = obstacles.computeIfAbsent(member.name(), _ -> EnumSet.noneOf(Obstacle.class));
+            if (Boolean.FALSE.equals(member.live()) || member.session() == SessionState.NONE) {
+                own.add(Obstacle.NOT_LIVE);
+            } else if (Boolean.FALSE.equals(member.eligible())) {
+                own.add(Obstacle.NOT_READY);
+            }
+            if (member.drained()) {
+                own.add(Obstacle.DRAINED);
+            }
+        }
+        return new VipStatus(
+                vip.name(),
+                vip.revision(),
+                vip.addresses(),
+                vip.spec(),
+                vip.state(),
+                vip.holder(),
+                vip.keptWithoutQuorum(),
+                vip.unable(),
+                vip.addressConflict(),
+                vip.seen(),
+                vip.lastTransition(),
+                vip.transitions(),
+                vip.stay(),
+                vip.obstacles() == null ? ObstacleStatus.of(obstacles) : vip.obstacles());
     }
 }

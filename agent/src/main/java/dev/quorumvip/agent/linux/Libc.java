@@ -93,6 +93,8 @@ public final class Libc {
 
     public static native int ioctl(int fd, long request, byte[] argument);
 
+    public static native int dup(int fd);
+
     public static native int close(int fd);
 
     public static native int setns(int fd, int namespaceType);
@@ -106,8 +108,6 @@ public final class Libc {
     public static native int getpriority(int which, int who);
 
     public static native int clock_gettime(int clock, long[] timespec);
-
-    public static native int adjtimex(long[] timex);
 
     public static native int geteuid();
 

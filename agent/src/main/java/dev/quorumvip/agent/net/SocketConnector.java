@@ -20,26 +20,40 @@ public record SocketConnector(InetAddress source) implements PortWatch.Connector
     /** Longer than a round trip, and too short for a link to come back and still count. */
     private static final Duration AT_ONCE = Duration.ofMillis(200);
 
+    private enum Result {
+        ACCEPTED,
+        REFUSED,
+        UNREACHABLE
+    }
+
     @Override
     public CompletableFuture<Boolean> connects(ClusterAddress to) {
-        return CompletableFuture.supplyAsync(
-                () -> connect(to, PortWatch.ROUND, false), Threads.task("port-test")::start);
+        return attempt(to, PortWatch.ROUND).thenApply(result -> result == Result.ACCEPTED);
     }
 
     @Override
     public CompletableFuture<Boolean> answers(ClusterAddress to) {
-        return CompletableFuture.supplyAsync(() -> connect(to, AT_ONCE, true), Threads.task("port-test")::start);
+        return attempt(to, AT_ONCE).thenApply(result -> result != Result.UNREACHABLE);
     }
 
-    private boolean connect(ClusterAddress to, Duration timeout, boolean ifRefused) {
+    /** Whether the machine is reachable, and nothing listens on that port. */
+    public CompletableFuture<Boolean> refuses(ClusterAddress to) {
+        return attempt(to, AT_ONCE).thenApply(result -> result == Result.REFUSED);
+    }
+
+    private CompletableFuture<Result> attempt(ClusterAddress to, Duration timeout) {
+        return CompletableFuture.supplyAsync(() -> connect(to, timeout), Threads.task("port-test")::start);
+    }
+
+    private Result connect(ClusterAddress to, Duration timeout) {
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(source, 0));
             socket.connect(to.toSocketAddress(), Math.toIntExact(timeout.toMillis()));
-            return true;
+            return Result.ACCEPTED;
         } catch (ConnectException e) {
-            return ifRefused;
+            return Result.REFUSED;
         } catch (IOException e) {
-            return false;
+            return Result.UNREACHABLE;
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.retry.Backoff;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ import java.util.Optional;
  * <p>Every node builds this state from the log, so that a new leader has the same history as its predecessor. Times are readings
  * of the monotonic clock, in nanoseconds.
  */
-final class FailureMemory {
+public final class FailureMemory {
     /** The minimum backoff. Without one, a VIP that no node can hold would move as fast as the log allows. */
     static final Duration SHORTEST = Duration.ofSeconds(1);
 
@@ -153,7 +154,9 @@ final class FailureMemory {
         return met != null
                 && met.definition.equals(vip.number())
                 && nowNanos - met.atNanos
-                        < doubled(lockDelay(vip), met.count - 1).toNanos();
+                        < new Backoff(lockDelay(vip), LONGEST)
+                                .doubled(met.count - 1)
+                                .toNanos();
     }
 
     private static Duration lockDelay(Vip vip) {
@@ -165,12 +168,7 @@ final class FailureMemory {
         if (doublings < 0) {
             return Duration.ZERO;
         }
-        return doubled(lockDelay(vip), doublings);
-    }
-
-    private static Duration doubled(Duration span, int times) {
-        Duration longer = span.multipliedBy(1L << Math.min(times, 20));
-        return longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
+        return new Backoff(lockDelay(vip), LONGEST).doubled(doublings);
     }
 
     /** How the most recently ended assignment ended. */

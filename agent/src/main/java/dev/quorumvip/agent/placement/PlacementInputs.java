@@ -1,7 +1,9 @@
 package dev.quorumvip.agent.placement;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.TransitionReason;
@@ -22,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Derives the {@link Eligibility} of the members from the node table and the recent log. */
-final class PlacementInputs {
+public final class PlacementInputs {
     private final NodeTable table;
     private final SessionAges ages;
     private final FeatureLevels levels;
@@ -34,7 +36,7 @@ final class PlacementInputs {
 
     private long lastDefinition;
 
-    PlacementInputs(
+    public PlacementInputs(
             NodeTable table, SessionAges ages, FeatureLevels levels, FailureMemory failures, LinkLosses losses) {
         this.table = table;
         this.ages = ages;
@@ -44,7 +46,7 @@ final class PlacementInputs {
     }
 
     /** Call it after each log entry. */
-    void observe(ClusterState state, long now) {
+    public void observe(ClusterState state, long now) {
         definedAt.values().removeIf(at -> now - at >= PlacementPlanner.FIRST_REPORTS.toNanos());
         if (state.lastDefinition() > lastDefinition) {
             definedAt.put(lastDefinition + 1, now);
@@ -53,12 +55,12 @@ final class PlacementInputs {
     }
 
     /** @param alive a node's last renewal, unless that is too old */
-    Eligibility at(ClusterState state, Function<NodeId, Optional<LastRenewal>> alive, long now) {
+    public Eligibility at(ClusterState state, Function<NodeId, Optional<LastRenewal>> alive, long now) {
         return new Snapshot(state, alive, now);
     }
 
     /** Whether the holder has reported that the VIP is on its interface. */
-    boolean arrived(Vip vip) {
+    public boolean arrived(Vip vip) {
         return vip.assignment()
                 .flatMap(a -> table.of(a.session().node()).flatMap(last -> last.holding(a.grant())))
                 .isPresent();
@@ -119,9 +121,17 @@ final class PlacementInputs {
         public Optional<Obstacle> reported(NodeId node, Vip vip) {
             Optional<AbilityReport> report = table.abilities(node, now).filter(known -> known.covers(vip.number()));
             return report.isEmpty()
-                    ? Optional.of(Obstacle.UNREPORTED)
-                            .filter(any -> vip.definition().needsEligibility())
+                    ? Optional.of(Obstacle.UNREPORTED).filter(any -> needsReport(vip.definition()))
                     : report.get().inability(vip.number()).flatMap(PlacementInputs::obstacle);
+        }
+
+        /**
+         * A VIP with {@code ports} waits for the report, because a node that knows only an earlier definition would bind it with
+         * the earlier filter. Agents of level 5 send no report for such a VIP.
+         */
+        private boolean needsReport(VipDefinition vip) {
+            return vip.needsEligibility()
+                    || (!vip.ports().isEmpty() && state.level().covers(FeatureLevel.SIXTH));
         }
 
         /** The cause matters only while no other node has the VIP. */

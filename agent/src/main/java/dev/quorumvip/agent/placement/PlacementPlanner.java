@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.placement;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.Preemption;
@@ -176,7 +175,7 @@ public final class PlacementPlanner {
         Optional<TransitionReason> reason = reasonToLeave(vip, holder.get());
         if (reason.isPresent()) {
             commands.add(new Command.Revoke(vip.name(), assignment.grant(), reason.get()));
-        } else if (state.level().covers(FeatureLevel.THIRD)) {
+        } else {
             Optional<Stay> stay = reasonToStay(vip, holder.get());
             if (!stay.equals(assignment.stay())) {
                 commands.add(new Command.RecordStay(vip.name(), assignment.grant(), stay));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Estimates from a node's last reports when it stopped serving clients (docs/adr/0042-outages-from-the-last-sign-of-life.md).
+ * Estimates from a node's last reports when it stopped serving clients (docs/adr/0017-events-and-timings.md).
  * It is for display only. Times are readings of the monotonic clock.
  */
 final class SignsOfLife {

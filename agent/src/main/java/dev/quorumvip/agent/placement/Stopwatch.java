@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Transition;
+import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipChanges;
@@ -154,10 +155,24 @@ public final class Stopwatch {
         }
     }
 
-    /** Only the leader knows since when a session was silent or an application down. */
+    /**
+     * A planned move begins now. Only the leader knows since when an application was down, and the log does not say
+     * since when a session was over, or how long a VIP had been unassigned when this node first saw it.
+     */
     private Cause causeInLog(Vip vip, Optional<Assignment> held, boolean leading, long now) {
         Cause cause = new Cause(now, held.orElse(null));
-        cause.downAt = leading
+        TransitionReason reason = vip.assignment()
+                .flatMap(Assignment::revokedBecause)
+                .or(vip::unassignedBecause)
+                .or(() -> vip.lastTransition().map(Transition::reason))
+                .orElse(TransitionReason.FIRST_ASSIGNMENT);
+        boolean seenToBegin = held.isPresent() || reason == TransitionReason.FIRST_ASSIGNMENT;
+        boolean known = switch (reason) {
+            case SESSION_EXPIRED, NODE_RESTARTED -> false;
+            case NODE_STOPPING, DRAINED, MOVED, PREEMPTED, REBALANCED -> seenToBegin;
+            default -> seenToBegin && leading;
+        };
+        cause.downAt = known
                 ? held.flatMap(a -> signs.cutOffAt(a.session().node(), vip, now))
                         .orElse(now)
                 : null;
@@ -198,15 +213,6 @@ public final class Stopwatch {
                 move.millis(bound),
                 announced);
         return Optional.of(new Command.RecordTiming(move.vip, timing.grant(), taken));
-    }
-
-    /**
-     * Whether this leader saw that move begin less than {@code patience} ago, so that the holder's report may still
-     * arrive.
-     */
-    public boolean times(GrantNumber grant, Duration patience, long now) {
-        Move move = moves.get(grant);
-        return move != null && now - move.committedAt < patience.toNanos();
     }
 
     /** Call it when this node gains or loses leadership. The moves that it has measured so far stay valid. */

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.placement;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -8,6 +7,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
@@ -27,12 +27,6 @@ import java.util.function.BooleanSupplier;
 public final class TimingRecorder {
     private static final Duration GATHER = Duration.ofMillis(250);
 
-    /**
-     * How long to wait for a holder's report. The holder has repeated it several times by then, even if thousands of
-     * VIPs have moved.
-     */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
     /** A command has at most about 250 bytes, and an entry 128 KiB. */
     private static final int MOST_IN_AN_ENTRY = 256;
 
@@ -50,11 +44,11 @@ public final class TimingRecorder {
     private boolean recording;
 
     /** @param busy whether the leader has more urgent work */
-    TimingRecorder(NodeId self, AgentLoop loop, Consensus consensus, SignsOfLife signs, BooleanSupplier busy) {
+    public TimingRecorder(NodeId self, AgentLoop loop, Consensus consensus, NodeTable peers, BooleanSupplier busy) {
         this.loop = loop;
         this.consensus = consensus;
         this.busy = busy;
-        this.signs = signs;
+        this.signs = new SignsOfLife(peers);
         this.watch = new Stopwatch(self, signs);
         this.next = new Alarm(loop, this::record);
     }
@@ -69,15 +63,15 @@ public final class TimingRecorder {
         signs.promiseOutlastsAddressesBy(unserved);
     }
 
-    void renewed(Message.Renew renew) {
+    public void renewed(Message.Renew renew) {
         signs.renewed(renew);
     }
 
-    void lapsed(Collection<SessionId> sessions, long now) {
+    public void lapsed(Collection<SessionId> sessions, long now) {
         watch.lapsed(sessions, now);
     }
 
-    void closed(SessionId session) {
+    public void closed(SessionId session) {
         watch.closed(session, loop.now())
                 .ifPresent(ifReachable -> loop.after(TEST_AFTER, () -> test(session.node(), ifReachable)));
     }
@@ -100,11 +94,11 @@ public final class TimingRecorder {
         }
     }
 
-    void givenBack(Message.Released released) {
+    public void givenBack(Message.Released released) {
         released.grants().forEach(each -> watch.givenBack(each.vip(), each.grant(), loop.now()));
     }
 
-    void observe(ClusterState state, boolean leading) {
+    public void observe(ClusterState state, boolean leading) {
         watch.observe(state, leading, loop.now());
     }
 
@@ -126,26 +120,11 @@ public final class TimingRecorder {
         }
     }
 
-    /**
-     * Whether the timing of that move will probably be recorded soon, which also records that its addresses were bound.
-     */
-    boolean expects(GrantNumber grant) {
-        return watch.times(grant, PATIENCE, loop.now());
-    }
-
-    /** Whether the holder has reported how long that move took. */
-    boolean knows(GrantNumber grant) {
-        return gathered.containsKey(grant);
-    }
-
-    void leadershipChanged() {
+    public void leadershipChanged() {
         watch.forgetLapses();
     }
 
     private Command withDetection(Command.RecordTiming taken) {
-        if (!consensus.applied().state().level().covers(FeatureLevel.THIRD)) {
-            return taken;
-        }
         return new Command.RecordTiming(
                 taken.vip(), taken.grant(), taken.timing().withDetection(watch.detectionMillis(taken.grant())));
     }

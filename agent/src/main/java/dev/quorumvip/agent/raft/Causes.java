@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.runtime.FileErrors;
-import dev.quorumvip.agent.runtime.RootCause;
+import dev.quorumvip.log.RootCause;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

@@ -43,7 +43,13 @@ final class EarlierEntries {
                 if (stored.hasStateMachineLogEntry()) {
                     ClusterState before = state;
                     state = StoredLog.after(before, stored);
-                    entry.accept(before, new Applied(index, state));
+                    byte[] data = stored.getStateMachineLogEntry().getLogData().toByteArray();
+                    entry.accept(
+                            before,
+                            new Applied(
+                                    index,
+                                    state,
+                                    LogCodec.decodeWholeEntry(data).at()));
                 }
             }
             return from.index();

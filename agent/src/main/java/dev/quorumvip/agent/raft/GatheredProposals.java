@@ -40,7 +40,7 @@ public final class GatheredProposals {
     private final Queue<Wanted> waiting = new ArrayDeque<>();
     private boolean underWay;
 
-    private record Wanted(Command command, int bytes, CompletableFuture<Outcome> outcome) {}
+    private record Wanted(Command command, int bytes, Duration extraTime, CompletableFuture<Outcome> outcome) {}
 
     public GatheredProposals(Consensus consensus) {
         this(consensus, pause -> CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS));
@@ -55,9 +55,9 @@ public final class GatheredProposals {
      * Completes with the command's outcome, or fails with the reason why its entry is not in the log. If it is
      * cancelled early enough, the command is not proposed.
      */
-    public CompletableFuture<Outcome> propose(Command command) {
+    public CompletableFuture<Outcome> propose(Command command, Duration extraTime) {
         int bytes = LogCodec.encodeEntry(List.of(command)).length;
-        Wanted wanted = new Wanted(command, bytes, new CompletableFuture<>());
+        Wanted wanted = new Wanted(command, bytes, extraTime, new CompletableFuture<>());
         synchronized (waiting) {
             waiting.add(wanted);
         }
@@ -69,7 +69,10 @@ public final class GatheredProposals {
         List<Wanted> entry = take();
         if (!entry.isEmpty()) {
             var unused = consensus
-                    .propose(entry.stream().map(Wanted::command).toList())
+                    .propose(
+                            entry.stream().map(Wanted::command).toList(),
+                            Collections.max(
+                                    entry.stream().map(Wanted::extraTime).toList()))
                     .whenComplete((outcomes, failure) -> done(entry, outcomes, failure));
         }
     }

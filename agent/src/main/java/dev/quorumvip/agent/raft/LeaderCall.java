@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
+import dev.quorumvip.log.RootCause;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -48,6 +48,7 @@ final class LeaderCall {
     private final RaftClientRequest.Type type;
     private final Message message;
     private final long callId;
+    private final Duration extraTime;
     private final long begunNanos = System.nanoTime();
 
     private final Map<RaftPeerId, RaftPeer> learned = new LinkedHashMap<>();
@@ -63,7 +64,8 @@ final class LeaderCall {
     private int turn;
     private Exception problem = new IOException("no voter is known");
 
-    LeaderCall(LeaderCalls calls, RaftClientRequest.Type type, Message message, long callId) {
+    LeaderCall(LeaderCalls calls, RaftClientRequest.Type type, Message message, long callId, Duration extraTime) {
+        this.extraTime = extraTime;
         this.calls = calls;
         this.type = type;
         this.message = message;
@@ -103,7 +105,7 @@ final class LeaderCall {
     }
 
     private Duration timeout() {
-        return calls.local.disks().extend(calls.timeout, SYNCS);
+        return calls.local.disks().extend(calls.timeout, SYNCS).plus(extraTime);
     }
 
     private @Nullable RaftPeer next() {

@@ -86,15 +86,15 @@ final class LeaderCalls implements AutoCloseable {
      * Completes with the leader's answer, or with {@link NoQuorumException}, {@link LeaderRefusedException}, or what
      * {@code reader} throws.
      */
-    <T> CompletableFuture<T> call(RaftClientRequest.Type type, byte[] content, Reader<T> reader) {
+    <T> CompletableFuture<T> call(RaftClientRequest.Type type, byte[] content, Duration extraTime, Reader<T> reader) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!inFlight.tryAcquire()) {
             answer.completeExceptionally(NoQuorumException.notSent(
                     IN_FLIGHT_MAX + " requests are already waiting for the leader, so this request was not sent"));
             return answer;
         }
-        LeaderCall call =
-                new LeaderCall(this, type, Message.valueOf(ByteString.copyFrom(content)), callIds.incrementAndGet());
+        LeaderCall call = new LeaderCall(
+                this, type, Message.valueOf(ByteString.copyFrom(content)), callIds.incrementAndGet(), extraTime);
         try {
             threads.execute(() -> complete(answer, call, reader));
         } catch (RejectedExecutionException e) {

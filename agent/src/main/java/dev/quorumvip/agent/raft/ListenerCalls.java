@@ -6,6 +6,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.runtime.log.Consensus.Listener;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -111,6 +112,10 @@ final class ListenerCalls {
     /** Takes no lock, so that new entries do not wait for notifications. */
     Optional<String> objection(ClusterState state, List<Command> proposal) {
         return listener.objection(state, proposal);
+    }
+
+    Optional<Instant> entryTime() {
+        return listener.entryTime();
     }
 
     private void call(Runnable notification) {

@@ -7,15 +7,18 @@ import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.UnknownEntryException;
 import dev.quorumvip.agent.raft.workaround.LogGaps;
+import dev.quorumvip.agent.raft.workaround.TornTail;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -99,6 +102,7 @@ final class LogStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
+        TornTail.remove(storage);
         snapshots.init(storage);
         getLifeCycle().startAndTransition(this::load, IOException.class);
         startedAfter = applied.index();
@@ -176,14 +180,20 @@ final class LogStateMachine extends BaseStateMachine {
             ClusterState state = applied.state();
             List<Command> proposal =
                     LogCodec.decodeEntry(request.getMessage().getContent().toByteArray());
-            for (Command command : proposal) {
-                if (!state.level().covers(command.neededLevel())) {
-                    throw new UnknownEntryException("this change needs feature level " + command.neededLevel()
-                            + ", but the cluster is at level " + state.level() + ". Upgrade all members first");
-                }
+            Optional<String> objection = state.missingLevel(proposal)
+                    .map(needed -> "this change needs feature level " + needed + ", but the cluster is at level "
+                            + state.level() + ". Upgrade all members, then run 'quorumvip finish-upgrade'")
+                    .or(() -> events.objection(state, proposal));
+            Optional<Instant> at = LogCodec.mayHaveTime(state, proposal) ? events.entryTime() : Optional.empty();
+            if (objection.isPresent()) {
+                transaction.setException(new IOException(objection.get()));
+            } else if (at.isPresent()) {
+                return TransactionContext.newBuilder()
+                        .setStateMachine(this)
+                        .setClientRequest(request)
+                        .setLogData(ByteString.copyFrom(LogCodec.encodeEntry(proposal, at.get())))
+                        .build();
             }
-            events.objection(state, proposal)
-                    .ifPresent(objection -> transaction.setException(new IOException(objection)));
         } catch (UnknownEntryException e) {
             transaction.setException(e);
         }
@@ -200,8 +210,11 @@ final class LogStateMachine extends BaseStateMachine {
         }
         ClusterState before = applied.state();
         ClusterState state = before;
+        Optional<Instant> at;
         try {
-            for (Command command : LogCodec.decodeEntry(stored)) {
+            LogCodec.Entry decoded = LogCodec.decodeWholeEntry(stored);
+            at = decoded.at();
+            for (Command command : decoded.commands()) {
                 ClusterState.Applied step = state.apply(command);
                 state = step.state();
                 outcomes.add(step.outcome());
@@ -212,7 +225,7 @@ final class LogStateMachine extends BaseStateMachine {
                     failed("cannot apply Raft log entry " + entry.getIndex() + ": " + e.getMessage(), e));
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-        applied = new Applied(entry.getIndex(), state);
+        applied = new Applied(entry.getIndex(), state, at);
         events.applied(before, applied);
         return CompletableFuture.completedFuture(message(LogCodec.encodeOutcomes(outcomes)));
     }

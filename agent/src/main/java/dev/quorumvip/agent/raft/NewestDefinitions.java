@@ -4,8 +4,6 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.status.ClusterStatusReport.View;
-import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StoredMember;
@@ -13,7 +11,6 @@ import dev.quorumvip.agent.storage.definition.FormerVips;
 import dev.quorumvip.api.SavedVips;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,50 +29,37 @@ public final class NewestDefinitions {
     private static final Logger LOG = LoggerFactory.getLogger(NewestDefinitions.class);
 
     private final NodeId self;
-    private final Map<String, String> labels;
     private final Path raftDirectory;
     private final Supplier<DurableRecord<SavedDefinitions>> copy;
     private final Executor disk;
-    private final AtomicReference<@Nullable Supplier<SavedDefinitions>> unsaved = new AtomicReference<>();
+    private final AtomicReference<@Nullable Applied> unsaved = new AtomicReference<>();
     private boolean saveFailed;
 
     /**
-     * @param labels the labels in this node's configuration
      * @param copy opens the record of the copy
      * @param disk runs one task at a time, in order
      */
     public NewestDefinitions(
-            NodeId self,
-            Map<String, String> labels,
-            Path raftDirectory,
-            Supplier<DurableRecord<SavedDefinitions>> copy,
-            Executor disk) {
+            NodeId self, Path raftDirectory, Supplier<DurableRecord<SavedDefinitions>> copy, Executor disk) {
         this.self = self;
-        this.labels = labels;
         this.raftDirectory = raftDirectory;
         this.copy = copy;
         this.disk = disk;
     }
 
-    /** Saves what the leader has sent. */
-    public void save(UUID clusterId, View view) {
-        save(() -> SavedDefinitionViews.of(clusterId, self, labels, view));
-    }
-
-    /** Saves the state of a replica that is about to be deleted. */
+    /**
+     * Saves a copy from the leader, or the state of a replica that is about to be deleted. Of those that wait for the disk, only
+     * the last is written.
+     */
     public void save(UUID clusterId, Applied applied) {
-        if (applied.state().founded()) {
-            save(() -> SavedDefinitions.of(clusterId, self, applied));
+        if (!applied.state().founded()) {
+            return;
         }
-    }
-
-    /** Of those that wait for the disk, only the last is written. */
-    private void save(Supplier<SavedDefinitions> definitions) {
-        unsaved.set(definitions);
+        unsaved.set(applied);
         disk.execute(() -> {
-            Supplier<SavedDefinitions> last = unsaved.getAndSet(null);
+            Applied last = unsaved.getAndSet(null);
             if (last != null) {
-                write(last.get().forItsLevel());
+                write(SavedDefinitions.of(clusterId, self, last));
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
+import dev.quorumvip.agent.storage.DiskReserve;
 import dev.quorumvip.agent.storage.DiskRoom;
 import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class RaftDirectory {
      */
     void prepare() throws ConsensusFailure {
         try {
-            Files.createDirectories(storage());
+            reserve().cover(() -> Files.createDirectories(storage()));
             requireRoom();
             long newest = incarnations().stream().reduce(0L, Math::max);
             if (newest > incarnation) {
@@ -84,9 +85,13 @@ final class RaftDirectory {
         }
     }
 
-    /** Fails unless the log could be written now. */
+    /** Fails unless the log could be written now, if necessary with space from the reserve. */
     void requireRoom() throws IOException {
-        DiskRoom.require(directory);
+        reserve().cover(() -> DiskRoom.require(directory));
+    }
+
+    DiskReserve reserve() {
+        return DiskReserve.beside(directory);
     }
 
     /** Like {@link #requireRoom}, with the limits of {@link DiskRoom#seemsFree}. */

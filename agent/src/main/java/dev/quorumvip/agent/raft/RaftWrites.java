@@ -40,7 +40,9 @@ final class RaftWrites implements AutoCloseable {
         replacing.incrementAndGet();
         try {
             WaitingWrite.run(
-                    directory.storage(), () -> open, () -> disk.measure(1, () -> WholeFile.replace(file, content)));
+                    directory.storage(),
+                    () -> open,
+                    () -> directory.reserve().cover(() -> disk.measure(1, () -> WholeFile.replace(file, content))));
         } catch (IOException e) {
             // An interrupt says nothing about the disk.
             if (!Thread.currentThread().isInterrupted()) {

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -42,9 +41,6 @@ public final class RatisConsensus implements Consensus {
 
     /** Two terms and the election timeout between them, because Ratis steps down after a pause of the process. */
     private static final int FOUNDING_SYNCS = 2 * SlowestDisk.REQUEST_SYNCS + ElectionTimeouts.MAX_SYNCS;
-
-    /** From this level on, all followers treat the leader's answers to renewals as heartbeats. */
-    private static final FeatureLevel RENEWALS_COUNT = new FeatureLevel(2);
 
     /** The other peers may have heard from the leader a little later than this one. */
     private static final Duration HEARD_LATER = Duration.ofMillis(10);
@@ -157,18 +153,23 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public CompletableFuture<List<Outcome>> propose(List<Command> commands) {
+        return propose(commands, Duration.ZERO);
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> propose(List<Command> commands, Duration extraTime) {
         byte[] entry = LogCodec.encodeEntry(commands);
         if (commands.isEmpty() || entry.length > RatisSettings.ENTRY_BYTES_MAX) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(commands.size() + " commands in "
                     + entry.length + " bytes are not a valid log entry: an entry has at least one command and at most "
                     + RatisSettings.ENTRY_BYTES_MAX + " bytes"));
         }
-        return running().calls().call(RaftClientRequest.writeRequestType(), entry, LogCodec::decodeOutcomes);
+        return running().calls().call(RaftClientRequest.writeRequestType(), entry, extraTime, LogCodec::decodeOutcomes);
     }
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
-        return running().calls().call(RaftClientRequest.readRequestType(), question, answer -> answer);
+        return running().calls().call(RaftClientRequest.readRequestType(), question, Duration.ZERO, answer -> answer);
     }
 
     @Override
@@ -252,9 +253,7 @@ public final class RatisConsensus implements Consensus {
             if (voter.equals(seen.leader())) {
                 timeouts.leaderHeard();
             }
-        } else if (seen.leading()
-                && leader.equals(config.self())
-                && applied().state().level().covers(RENEWALS_COUNT)) {
+        } else if (seen.leading() && leader.equals(config.self())) {
             RaftMember follower = raftMembers().get(voter);
             if (follower != null) {
                 timeouts.followerHeard(RaftPeers.id(voter, follower.incarnation()));

@@ -31,6 +31,8 @@ final class SnapshotFiles {
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
+    private volatile @Nullable Path group;
+
     /** Where Ratis gathers the pieces of a leader's snapshot. */
     private volatile @Nullable Path received;
 
@@ -42,6 +44,9 @@ final class SnapshotFiles {
     record Content(TermIndex at, byte[] bytes) {}
 
     void init(RaftStorage raft) throws IOException {
+        Path root = raft.getStorageDir().getRoot().toPath();
+        StoredSnapshots.removeDamaged(root);
+        group = root;
         storage.init(raft);
         received = raft.getStorageDir().getTmpDir().toPath();
     }
@@ -61,8 +66,8 @@ final class SnapshotFiles {
     @Nullable
     Content oldestFrom(long index) throws IOException {
         Optional<Path> oldest = files().stream()
-                .filter(file -> at(file).getIndex() >= index)
-                .min(Comparator.comparingLong(file -> at(file).getIndex()));
+                .filter(file -> StoredSnapshots.at(file).getIndex() >= index)
+                .min(Comparator.comparingLong(file -> StoredSnapshots.at(file).getIndex()));
         return oldest.isEmpty() ? null : content(oldest.get());
     }
 
@@ -72,16 +77,7 @@ final class SnapshotFiles {
     }
 
     private List<Path> files() throws IOException {
-        SingleFileSnapshotInfo newest = storage.getLatestSnapshot();
-        if (newest == null) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(newest.getFile().getPath().resolveSibling(""))) {
-            return files.filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
-                            .matcher(file.getFileName().toString())
-                            .matches())
-                    .toList();
-        }
+        return StoredSnapshots.newestFirst(Objects.requireNonNull(group));
     }
 
     /** Writes a leader's snapshot to disk, which Ratis leaves in the page cache. */
@@ -94,16 +90,7 @@ final class SnapshotFiles {
     }
 
     private static Content content(Path snapshot) throws IOException {
-        File file = snapshot.toFile();
-        MD5Hash expected = MD5FileUtil.readStoredMd5ForFile(file);
-        if (expected != null) {
-            MD5FileUtil.verifySavedMD5(file, expected);
-        }
-        return new Content(at(snapshot), Files.readAllBytes(snapshot));
-    }
-
-    private static TermIndex at(Path snapshot) {
-        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
+        return new Content(StoredSnapshots.at(snapshot), Files.readAllBytes(snapshot));
     }
 
     /** @return false if the disk is full or read-only; the log still has the entries then */

@@ -58,7 +58,8 @@ final class StartFailure {
     private static ConsensusFailure damaged(Path storage, String said, Exception thrown) {
         return new ConsensusFailure(
                 "the Raft log in " + storage + " cannot be read: " + said.replaceFirst("\\.$", "")
-                        + ". If the other voters are healthy, " + WIPE,
+                        + ". If the other voters are healthy, " + WIPE
+                        + ". If there are none, run 'quorumvip reset', which saves the VIP definitions that it can read",
                 thrown);
     }
 }

@@ -19,9 +19,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
  * Reads a peer's log from its files, whether the peer runs or not.
@@ -76,7 +76,7 @@ public final class StoredLog {
 
     private static Applied replay(Path group) throws IOException {
         try {
-            Applied applied = newestSnapshot(group.resolve("sm"));
+            Applied applied = snapshot(group);
             for (LogSegmentPath segment : segments(group.resolve("current"))) {
                 for (LogEntryProto entry : entries(segment)) {
                     if (entry.getIndex() == applied.index() + 1) {
@@ -90,20 +90,26 @@ public final class StoredLog {
         }
     }
 
-    private static Applied newestSnapshot(Path directory) throws IOException, UnknownEntryException {
-        Optional<Path> newest = files(directory).stream()
-                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
-                        .matcher(String.valueOf(file.getFileName()))
-                        .matches())
-                .max(Comparator.comparingLong(StoredLog::indexOf));
-        return newest.isEmpty()
+    private static Applied snapshot(Path group) throws IOException, UnknownEntryException {
+        Optional<Path> file = StoredSnapshots.usable(group);
+        return file.isEmpty()
                 ? new Applied(-1, ClusterState.unfounded())
-                : new Applied(indexOf(newest.get()), LogCodec.decodeSnapshot(Files.readAllBytes(newest.get())));
+                : new Applied(
+                        StoredSnapshots.at(file.get()).getIndex(),
+                        LogCodec.decodeSnapshot(Files.readAllBytes(file.get())));
     }
 
-    private static long indexOf(Path snapshot) {
-        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile())
-                .getIndex();
+    /** Whether the log has every entry from index {@code first} up to {@code last}. */
+    static boolean hasEntries(Path group, long first, TermIndex last) throws IOException {
+        long next = first;
+        for (LogSegmentPath segment : segments(group.resolve("current"))) {
+            for (LogEntryProto entry : entries(segment)) {
+                if (entry.getIndex() == next && next++ == last.getIndex()) {
+                    return entry.getTerm() == last.getTerm();
+                }
+            }
+        }
+        return false;
     }
 
     private static List<LogSegmentPath> segments(Path directory) throws IOException {
@@ -142,7 +148,7 @@ public final class StoredLog {
         return state;
     }
 
-    private static List<Path> files(Path directory) throws IOException {
+    static List<Path> files(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

@@ -52,8 +52,13 @@ public final class SwitchedConsensus implements Consensus {
 
     @Override
     public CompletableFuture<List<Outcome>> propose(List<Command> commands) {
+        return propose(commands, Duration.ZERO);
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> propose(List<Command> commands, Duration extraTime) {
         Consensus consensus = current;
-        return consensus == null ? none() : consensus.propose(commands);
+        return consensus == null ? none() : consensus.propose(commands, extraTime);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates all threads of the agent and of {@code elect}, and decides what an unexpected exception does (docs/adr/0057).
+ * Creates all threads of the agent and of {@code elect}, and decides what an unexpected exception does (docs/adr/0016).
  *
  * <ul>
  *   <li>On an {@linkplain #essential essential} thread, it ends the process, which first removes its addresses.

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,9 +27,6 @@ import java.util.stream.Stream;
 /**
  * Dispatches each VIP to the advertiser that its definition selects. If the selection changes, a held VIP stays bound and moves
  * to the new advertiser.
- *
- * <p>An assignment may arrive before its definition, but only for layer 2: any other VIP is assigned only to nodes that have
- * reported that they can advertise it.
  */
 public final class Advertisers implements Advertiser {
     private record Advertisement(
@@ -36,13 +34,13 @@ public final class Advertisers implements Advertiser {
 
     private final Advertiser layer2;
     private final Map<Advertise, Advertiser> byMode = new EnumMap<>(Advertise.class);
+    private final Function<AssignedVip, VipDefinition> definitions;
     private final Listener listener;
     private final Map<GrantNumber, Advertisement> active = new HashMap<>();
 
     /** Grants that were bound without an address probe. A probe after a change to layer 2 would unbind them. */
     private final Set<GrantNumber> unprobed = new HashSet<>();
 
-    private Map<String, VipDefinition> definitions = Map.of();
     private Collection<HeldVip> held = List.of();
     private List<AssignedVip> assigned = List.of();
     private List<AssignedVip> ofLayer2 = List.of();
@@ -53,7 +51,12 @@ public final class Advertisers implements Advertiser {
     private boolean modesOutdated;
 
     /** @param others the modes besides layer 2 that this machine supports */
-    public Advertisers(Advertiser layer2, Map<Advertise, Factory> others, Listener listener) {
+    public Advertisers(
+            Advertiser layer2,
+            Map<Advertise, Factory> others,
+            Function<AssignedVip, VipDefinition> definitions,
+            Listener listener) {
+        this.definitions = definitions;
         this.layer2 = layer2;
         this.listener = listener;
         byMode.put(Advertise.LAYER2, layer2);
@@ -108,14 +111,8 @@ public final class Advertisers implements Advertiser {
                 vip.vip(), vip.grant(), vip.addresses(), vip.interfaceChoice(), false, Optional.empty(), vip.change());
     }
 
-    /** A VIP that was just renamed or deleted has no definition under its name, and keeps its mode. */
     private Advertise modeOf(AssignedVip vip) {
-        VipDefinition definition = definitions.get(vip.vip());
-        if (definition != null) {
-            return definition.advertise();
-        }
-        Advertisement current = active.get(vip.grant());
-        return current != null ? current.mode : Advertise.LAYER2;
+        return definitions.apply(vip).advertise();
     }
 
     @Override
@@ -214,7 +211,6 @@ public final class Advertisers implements Advertiser {
     /** Each advertiser gets its part of {@code own}, and all of {@code all}. */
     @Override
     public void defined(Collection<VipDefinition> own, Map<String, VipDefinition> all) {
-        definitions = all;
         splitOutdated = true;
         modesOutdated = true;
         byMode.forEach((mode, advertiser) -> advertiser.defined(

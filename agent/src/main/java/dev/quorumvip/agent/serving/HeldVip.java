@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
@@ -7,6 +8,7 @@ import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import java.net.InetAddress;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -76,6 +78,14 @@ public record HeldVip(
         return ips.stream()
                 .map(ip -> AddressOnLink.single(linkOf(ip).index(), ip))
                 .toList();
+    }
+
+    /** The addresses of these VIPs, for the journal. */
+    public static BoundRecord record(Collection<HeldVip> held) {
+        return new BoundRecord(held.stream()
+                .flatMap(h -> h.addresses().stream()
+                        .map(a -> new BoundRecord.Entry(h.linkOf(a.ip()).name(), a.ip(), a.prefixLength())))
+                .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** What a renewal says about this VIP. */

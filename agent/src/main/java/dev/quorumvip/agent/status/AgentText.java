@@ -1,24 +1,10 @@
 package dev.quorumvip.agent.status;
 
 import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.NodeStatus;
-import java.util.List;
 
-/**
- * The only class that parses text written by agents. Some released formats carry findings only as text: the datagram of feature
- * level 3, and the warnings of agents before 0.3.0. The results are for display only.
- */
+/** Shortens the text of findings, which members send only as text. The results are for display only. */
 final class AgentText {
     private AgentText() {}
-
-    /** The warnings of an agent before 0.3.0, except those about silent members, which are derived again. */
-    static List<String> otherWarnings(NodeStatus status) {
-        return status.warnings().stream()
-                .filter(warning -> status.members().stream()
-                        .noneMatch(member -> warning.startsWith(
-                                "member " + member.name() + " at " + member.address() + " does not answer")))
-                .toList();
-    }
 
     /** The cause without its details, which follow the first colon. */
     static String title(Finding finding) {

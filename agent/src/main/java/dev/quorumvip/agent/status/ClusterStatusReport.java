@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.events.ClusterEvents;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.Assignment;
@@ -20,6 +21,7 @@ import dev.quorumvip.agent.quorum.nodes.NodeTable;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
@@ -46,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +63,11 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     /**
      * The cluster as one node sees it. Non-voters fetch this view from the leader, which may run a different release.
      *
-     * @param featureLevel null from a leader of 0.1.0
-     * @param logIndex the last log entry that the view reflects; 0 from a leader of 0.1.0
-     * @param failureTolerance null without a quorum, and from a leader before 0.3.0
-     * @param blockedPorts null while a new member is being tested, and from a leader before 0.3.0
-     * @param reported the findings of the members that answer, each with the member as its subject; null from a leader before
-     *     0.3.0
+     * @param featureLevel null if nothing is known
+     * @param logIndex the last log entry that the view reflects
+     * @param failureTolerance null without a quorum
+     * @param blockedPorts null while a new member is being tested
+     * @param reported the findings of the members that answer, each with the member as its subject; null if nothing is known
      */
     public record View(
             List<VipStatus> vips,
@@ -156,10 +158,18 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 confirmed ? reported(state, cluster, now) : List.of());
     }
 
+    private static Stream<Finding> lackOfLog(Member member, ClusterState state, MemberFacts cluster, long now) {
+        return state.isVoter(member.id()) && cluster.peers().lacksLogForLong(member.id(), now)
+                ? Stream.of(Catalogue.describe(new Diagnostic.VoterWithoutLog()))
+                : Stream.empty();
+    }
+
     private List<Finding> reported(ClusterState state, MemberFacts cluster, long now) {
         return state.members().values().stream()
                 .filter(member -> cluster.peers().heardWithin(member.id(), heardSpan, now))
-                .flatMap(member -> cluster.peers().findings(member.id(), now).stream()
+                .flatMap(member -> Stream.concat(
+                                cluster.peers().findings(member.id(), now).stream(),
+                                lackOfLog(member, state, cluster, now))
                         .map(finding -> finding.about(member.name())))
                 .toList();
     }

@@ -56,6 +56,9 @@ public final class Diagnosis {
         List<Finding> findings = new ArrayList<>();
         if (!isConfirmed(status) && reported.stream().noneMatch(finding -> finding.severity() == CRITICAL)) {
             findings.add(unconfirmed(status));
+        } else if (isConfirmed(status) && isUnknown(status)) {
+            findings.add(Catalogue.describe(
+                    new Diagnostic.StatusUnknown(status.node().name())));
         }
         findings.addAll(VipFindings.of(status.vips(), status.members(), explained));
         findings.addAll(ofPorts(Objects.requireNonNullElse(status.blockedPorts(), List.of())));
@@ -68,22 +71,6 @@ public final class Diagnosis {
                 .reversed()
                 .thenComparing(finding -> !FindingCode.NO_QUORUM.matches(finding)));
         return status.withVerdict(verdict(status, findings, ofMachines), findings);
-    }
-
-    /**
-     * Returns the status unchanged if it has a verdict. The status of an agent before 0.3.0 gets a verdict here, with its
-     * warnings as findings.
-     */
-    public static NodeStatus ensured(NodeStatus status) {
-        if (status.verdict() != null && status.findings() != null) {
-            return status;
-        }
-        return of(
-                status,
-                AgentText.otherWarnings(status).stream()
-                        .map(warning -> Catalogue.describe(new Diagnostic.AgentWarning(warning))
-                                .about(status.node().name()))
-                        .toList());
     }
 
     /** One finding for each port that members cannot reach. */
@@ -116,6 +103,12 @@ public final class Diagnosis {
 
     private static boolean isConfirmed(NodeStatus status) {
         return status.state() == MembershipState.MEMBER && status.quorum().state() == QuorumState.CONFIRMED;
+    }
+
+    /** The lease is this node's own. The members and VIPs may come from the leader, or from a moment without a lease. */
+    private static boolean isUnknown(NodeStatus status) {
+        return status.members().stream().allMatch(member -> member.live() == null)
+                || status.vips().stream().anyMatch(vip -> vip.state() == VipState.UNKNOWN);
     }
 
     /** The fallback finding for an agent that does not report why its status is unconfirmed. */
@@ -216,6 +209,8 @@ public final class Diagnosis {
         } else if (!isConfirmed(status)) {
             return "This node has no quorum, so it cannot tell where the virtual IPs are. Members that still reach a "
                     + "majority continue to serve their virtual IPs.";
+        } else if (isUnknown(status)) {
+            return "This node cannot tell at the moment where the virtual IPs are, or which machines answer.";
         }
         int vips = status.vips().size();
         long held = status.vips().stream()
@@ -231,9 +226,7 @@ public final class Diagnosis {
                                 : (held == vips ? "" : held + " of ") + vips
                                         + (vips == 1 ? " virtual IP" : " virtual IPs") + " held.")
                         .strip()
-                + (members == 0
-                        ? ""
-                        : " " + live + " of " + members + (members == 1 ? " machine answers." : " machines answer."))
+                + " " + live + " of " + members + (members == 1 ? " machine answers." : " machines answer.")
                 + (tolerance == null ? "" : " The cluster " + tolerance.summary() + ".");
     }
 }

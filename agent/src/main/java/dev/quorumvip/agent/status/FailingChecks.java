@@ -30,13 +30,16 @@ public final class FailingChecks {
         record Failure(String check, Optional<String> result, boolean decisive) {}
         Map<Failure, List<String>> failures = new LinkedHashMap<>();
         for (VipHealthStatus vip : report.vips()) {
+            // A check with a weight is reported by itself, as VIP/CHECK.
+            String name = vip.vip().replaceFirst("/.*", "");
+            boolean weighted = !name.equals(vip.vip());
             for (CheckStatus check : vip.checks()) {
                 if (check.state().equals(FAILING)) {
                     Failure failure = new Failure(
                             check.name(),
                             Optional.ofNullable(check.lastResult()),
-                            vip.health().equals(FAILING));
-                    failures.computeIfAbsent(failure, any -> new ArrayList<>()).add(vip.vip());
+                            !weighted && vip.health().equals(FAILING));
+                    failures.computeIfAbsent(failure, any -> new ArrayList<>()).add(name);
                 }
             }
         }

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.SubnetList;
@@ -39,7 +40,7 @@ public final class ForeignSubnets {
     static List<Diagnostic> of(Map<String, List<VipAddress>> vips, Collection<MemberStatus> members, AddressTable own) {
         SortedMap<String, SortedSet<String>> strange = new TreeMap<>();
         vips.forEach((name, addresses) -> addresses.stream()
-                .filter(vip -> vip.prefixLength() < vip.ip().getAddress().length * Byte.SIZE)
+                .filter(vip -> vip.prefixLength() < Cidr.bits(vip.ip()))
                 .filter(vip -> members.stream()
                         .noneMatch(member -> isBeside(
                                 vip, ClusterAddress.parse(member.address()).ip())))
@@ -90,7 +91,7 @@ public final class ForeignSubnets {
     /** This machine's addresses, without virtual IPs, which agents bind as single addresses. */
     private static List<BoundAddress> withSubnet(AddressTable own) throws IOException {
         return own.list().stream()
-                .filter(address -> address.prefixLength() < address.ip().getAddress().length * Byte.SIZE)
+                .filter(address -> address.prefixLength() < Cidr.bits(address.ip()))
                 .toList();
     }
 

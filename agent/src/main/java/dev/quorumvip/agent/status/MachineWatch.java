@@ -92,7 +92,7 @@ public final class MachineWatch {
                         .add(Use.of(
                                 name,
                                 vip.addresses().get(i),
-                                known.selecting().contains(name),
+                                known.selecting().containsKey(name),
                                 !vip.gateways().ips().isEmpty()));
             }
         });

@@ -14,7 +14,6 @@ import java.util.function.Supplier;
  * The configuration and machine state that a node's status needs.
  *
  * @param name the node's name in its configuration
- * @param fenceOff whether the configuration disables the kernel fence
  * @param restIsOpen whether every client of the REST port may make changes
  * @param expedite expedites a check, given the names of its VIP and of the check; false if this node does not run it
  * @param portProblems the current problems with the cluster port
@@ -24,7 +23,6 @@ public record NodeSetup(
         String name,
         Instant startedAt,
         FailoverProfile profile,
-        boolean fenceOff,
         boolean hasSecret,
         boolean restIsOpen,
         Supplier<CheckPolicy> checkPolicy,

@@ -362,7 +362,7 @@ public final class NodeStatusReport {
         return found;
     }
 
-    /** What clients before 0.3.0 show. {@code join} reads the end of the one about a node in no cluster. */
+    /** The field {@code warnings}: some of the findings, as text. */
     private static List<String> warnings(
             List<Finding> own, View view, List<BlockedPort> blocked, Map<String, PeerState> running) {
         return Stream.of(Diagnosis.ofPorts(blocked), own, Diagnosis.ofSilent(view.members(), running))

@@ -5,7 +5,6 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.VipStatus;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,7 +21,7 @@ public final class Obstacles {
             return Optional.of(
                     "virtual IP " + vip.name() + " is paused: run 'quorumvip vip resume " + vip.name() + "' first");
         }
-        Set<Obstacle> obstacles = vip.obstaclesByNode(List.of(to)).getOrDefault(to.name(), Set.of());
+        Set<Obstacle> obstacles = vip.obstaclesByNode().getOrDefault(to.name(), Set.of());
         // The state machine rejects drained and excluded members itself. A member with a session is alive, even if this
         // node does not hear from it.
         boolean unheard = obstacles.contains(Obstacle.NOT_LIVE) && to.session() == SessionState.OPEN;

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.model.check.Credentials;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Diagnostic;
@@ -8,6 +9,7 @@ import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.reach.PeerStates;
+import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.Finding;
@@ -38,7 +40,6 @@ final class OwnFindings {
         List<Diagnostic> found = new ArrayList<>(parts.findings().all());
         found.addAll(examined);
         lifecycle.cluster().ifPresent(cluster -> ofMember(cluster, found));
-        parts.ports().problem().map(MachineDiagnostic.PortsNotLimited::new).ifPresent(found::add);
         parts.sourceNat().problem().map(MachineDiagnostic.NoEgress::new).ifPresent(found::add);
         found.addAll(setup.portProblems().get());
         ofConfiguration(found);
@@ -71,8 +72,7 @@ final class OwnFindings {
      * the node has had time to answer.
      */
     private Optional<Diagnostic> explained(Diagnostic.JoinBlocked join) {
-        if (lifecycle.askState(
-                join.address(), parts.consensus().applied().state().level().value())) {
+        if (lifecycle.askState(join.address())) {
             return Optional.empty();
         }
         Optional<PeerState> state = lifecycle.stateAt(join.address()).map(PeerStates.Answer::state);
@@ -84,7 +84,10 @@ final class OwnFindings {
 
     private void ofConfiguration(List<Diagnostic> to) {
         if (!parts.nodeDefault().isNone()) {
-            parts.fence().gap().ifPresent(why -> to.add(new MachineDiagnostic.NoKernelFence(setup.fenceOff(), why)));
+            parts.fence().gap().ifPresent(why -> to.add(new MachineDiagnostic.NoKernelFence(true, why)));
+            KernelFence gates = parts.fence().gates();
+            gates.whyUnavailable().ifPresent(why -> to.add(new MachineDiagnostic.NoKernelFence(false, why)));
+            gates.whyTransactions().ifPresent(why -> to.add(new MachineDiagnostic.FenceUsesTransactions(why)));
         }
         if (!setup.hasSecret()) {
             to.add(MachineDiagnostic.Plain.NO_CLUSTER_SECRET);
@@ -98,13 +101,13 @@ final class OwnFindings {
         }
     }
 
-    /** The commands that the health checks of all virtual IPs run on this node. */
+    /** The commands that the health checks of all virtual IPs run on this node, without their arguments. */
     private List<List<String>> commandsInUse(CheckPolicy policy) {
         return lifecycle.cluster().flatMap(in -> in.holder().knownVips()).stream()
                 .flatMap(known -> known.all().values().stream())
                 .flatMap(vip -> vip.healthChecks().stream())
                 .filter(check -> check instanceof ExecCheck && policy.appliesTo(check))
-                .map(check -> ((ExecCheck) check).command())
+                .map(check -> Credentials.hiddenInCommand(((ExecCheck) check).command()))
                 .toList();
     }
 

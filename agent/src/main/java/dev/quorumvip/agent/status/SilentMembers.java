@@ -6,7 +6,6 @@ import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
-import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.MemberStatus;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +19,9 @@ record SilentMembers(LifecycleMachine<?> lifecycle, NodeSetup setup) {
      * Queries the view's silent members. Returns true if one was queried for the first time, so its answer is worth waiting for.
      */
     boolean ask(View view) {
-        FeatureLevelStatus level = view.featureLevel();
         boolean first = false;
         for (MemberStatus member : silent(view)) {
-            first |= level != null && lifecycle.askState(ClusterAddress.parse(member.address()), level.level());
+            first |= lifecycle.askState(ClusterAddress.parse(member.address()));
         }
         return first;
     }

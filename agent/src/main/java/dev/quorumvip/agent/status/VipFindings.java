@@ -88,7 +88,7 @@ public final class VipFindings {
     }
 
     private void held(VipStatus vip, String holder) {
-        Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode(members);
+        Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode();
         Set<Obstacle> own = obstacles.getOrDefault(holder, Set.of());
         Optional<Stay> stay = stay(vip, own.contains(Obstacle.UNHEALTHY));
         stay.ifPresent(why -> add(
@@ -126,9 +126,7 @@ public final class VipFindings {
         }
     }
 
-    /**
-     * Why the VIP stays, according to placement. Below feature level 3 the log has no reason, so simple cases are derived here.
-     */
+    /** Why the VIP stays, according to placement. Until the log has the reason, simple cases are derived here. */
     private Optional<Stay> stay(VipStatus vip, boolean unhealthy) {
         StayStatus recorded = vip.stay();
         if (recorded != null) {
@@ -136,8 +134,7 @@ public final class VipFindings {
                     .flatMap(despite ->
                             known(Stay.Reason.values(), recorded.reason()).map(why -> new Stay(despite, why)));
         }
-        boolean stuck =
-                unhealthy && (isPaused(vip) || vip.obstaclesByNode(members).size() >= members.size());
+        boolean stuck = unhealthy && (isPaused(vip) || vip.obstaclesByNode().size() >= members.size());
         return stuck
                 ? Optional.of(new Stay(
                         TransitionReason.UNHEALTHY, isPaused(vip) ? Stay.Reason.PAUSED : Stay.Reason.NO_SUCCESSOR))
@@ -181,7 +178,7 @@ public final class VipFindings {
 
     /** The members other than {@code except}, grouped by their first obstacle. */
     private Map<Obstacle, List<String>> obstacles(VipStatus vip, String except) {
-        Map<String, Set<Obstacle>> byNode = vip.obstaclesByNode(members);
+        Map<String, Set<Obstacle>> byNode = vip.obstaclesByNode();
         byNode.remove(except);
         Map<Obstacle, List<String>> obstacles = new LinkedHashMap<>();
         byNode.forEach((node, all) -> all.stream()

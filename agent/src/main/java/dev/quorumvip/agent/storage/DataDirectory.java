@@ -1,11 +1,14 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
-import dev.quorumvip.agent.serving.hook.HookMemory;
+import dev.quorumvip.agent.runtime.HookMemory;
 import dev.quorumvip.agent.storage.StorageException.What;
 import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
@@ -36,6 +39,11 @@ public final class DataDirectory implements AutoCloseable {
     static final String RAFT_DIRECTORY = "raft";
     private static final String REHEARSAL = "rehearsal";
 
+    private static final long BOOTS_PER_SECOND = 1L << 30;
+
+    /** In the year 2106. Whatever the clock says, half of the boot numbers remain. */
+    private static final long LAST_BOOT_SECOND = 1L << 32;
+
     private final Path path;
     private final DirectoryLock lock;
     private final RecordSet records;
@@ -59,11 +67,11 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory and increments the boot counter. If the directory does not exist, it is created with its parents and
-     * mode 0700. When this returns, the identity and the new boot count are on disk, and all records have been read.
+     * Opens the directory and raises the boot number. If the directory does not exist, it is created with its parents and
+     * mode 0700. When this returns, the identity and the new boot number are on disk, and all records have been read.
      *
-     * @param random generates the identity of a new node. It must be cryptographically secure, so that identities are unique
-     * @param clock the wall clock, for the identity's date
+     * @param random generates the boot number and the identity of a new node. It must be cryptographically secure
+     * @param clock the wall clock, for the boot number and the identity's date
      * @throws StorageException if another agent has the directory open ({@code LOCKED}), or the directory is unusable. The
      *     records are then unchanged
      */
@@ -86,12 +94,21 @@ public final class DataDirectory implements AutoCloseable {
             }
             completeOrRefuse(directory, records, succeeds);
             long boots = records.bootCounter().value().map(StoredCounter::count).orElse(0L);
-            records.bootCounter().write(new StoredCounter(Math.addExact(boots, 1)));
+            records.bootCounter().write(new StoredCounter(nextBoot(boots, random, clock)));
             return new DataDirectory(directory, lock, records, succession, recovery);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    /**
+     * The boot number selects the datagrams' key, and peers drop datagrams with a lower one than they have seen. After a rollback,
+     * the time makes it higher than the forgotten ones. If the clock was set back too, the random part still makes it new.
+     */
+    private static long nextBoot(long last, RandomGenerator random, InstantSource clock) {
+        long seconds = Math.clamp(clock.instant().getEpochSecond(), 0, LAST_BOOT_SECOND);
+        return Math.addExact(Math.max(last, seconds * BOOTS_PER_SECOND), 1 + random.nextLong(BOOTS_PER_SECOND));
     }
 
     /** The process that has the directory at {@code path} open; empty if there is none. Does not open it. */
@@ -167,7 +184,7 @@ public final class DataDirectory implements AutoCloseable {
         return records.identity().value().orElseThrow();
     }
 
-    /** How many times an agent has started on this directory, including this start. */
+    /** The number of this start. It is higher than all earlier ones of this node. */
     public long boot() {
         return records.bootCounter().value().orElseThrow().count();
     }
@@ -200,17 +217,28 @@ public final class DataDirectory implements AutoCloseable {
      * Replaces a file that nothing reads, as a record is replaced. The directory is not synced: that would prove nothing more,
      * and would double the wear and the time that a real write may have to wait.
      *
+     * @return whether the disk is so full that writes need the reserve
      * @throws StorageException if that fails, or the Raft log would have no room
      */
-    void rehearse() {
+    boolean rehearse() {
         try {
-            if (!DiskRoom.seemsFree(path)) {
+            boolean free = DiskRoom.seemsFree(path);
+            if (!free && reserve().coversFailover()) {
+                reserve().rehearse();
+                return true;
+            }
+            if (!free) {
                 DiskRoom.require(path);
             }
             WholeFile.replace(path.resolve(REHEARSAL), new byte[] {'\n'});
+            return !reserve().isWhole();
         } catch (IOException e) {
             throw StorageException.of(path, e);
         }
+    }
+
+    DiskReserve reserve() {
+        return DiskReserve.beside(raftDirectory());
     }
 
     /** The instruction to found or join a cluster; without a value until the node has received one. */
@@ -221,6 +249,16 @@ public final class DataDirectory implements AutoCloseable {
     /** The recoveries that this machine has performed or learned of; without a value if there were none. */
     public DurableRecord<RecoveryRecord> recovery() {
         return recovery;
+    }
+
+    /** How far this disk and those of other members have come; without a value below feature level 6. */
+    public DurableRecord<Generations> generations() {
+        return records.generations();
+    }
+
+    /** The last rollback of this directory; without a value if none was detected. */
+    public DurableRecord<RollbackRecord> rollback() {
+        return records.rollback();
     }
 
     /** The copy of the definitions that a node without a log keeps. It may be large, so it is read lazily. */
@@ -300,7 +338,8 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Abandons the node in the directory at {@code path}, without opening it. Any user with write access can do this: the files
-     * still belong to the directory's owner. Also deletes the recovery record, so that the new node may join any cluster.
+     * still belong to the directory's owner. Also deletes the records of recoveries and rollbacks, so that the new node
+     * may join any cluster.
      *
      * @param first runs under the lock, before anything is changed. Its result is returned
      * @throws StorageException if an agent is using the directory, no agent has ever used it, or it cannot be read or written
@@ -322,6 +361,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             Files.setOwner(succession.path(), Files.getOwner(path));
             DurableRecord.delete(path.resolve(RecordSet.RECOVERY));
+            DurableRecord.delete(path.resolve(RecordSet.ROLLBACK));
             return result;
         } catch (IOException e) {
             throw StorageException.of(path, e);

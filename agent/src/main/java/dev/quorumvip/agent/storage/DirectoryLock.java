@@ -91,7 +91,8 @@ record DirectoryLock(Path directory, FileChannel channel) implements AutoCloseab
             }
             channel.truncate(0);
             String pid = ProcessHandle.current().pid() + "\n";
-            channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
+            DiskReserve.beside(file)
+                    .cover(() -> channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0));
             return channel;
         } catch (IOException | RuntimeException e) {
             channel.close();

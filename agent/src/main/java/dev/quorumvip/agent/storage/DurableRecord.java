@@ -72,7 +72,7 @@ public final class DurableRecord<T> {
         synchronized (writing) {
             String body = new String(JSON.write(newValue), StandardCharsets.UTF_8) + "\n";
             try {
-                WholeFile.replace(path, RecordFormat.encode(name, version, body));
+                DiskReserve.beside(path).cover(() -> WholeFile.replace(path, RecordFormat.encode(name, version, body)));
                 WholeFile.sync(path.resolveSibling("."));
             } catch (IOException e) {
                 throw StorageException.of(path, e);

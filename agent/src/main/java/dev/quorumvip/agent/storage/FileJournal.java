@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.quorum.lifecycle.Journal;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -11,12 +13,9 @@ import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.Threads;
-import dev.quorumvip.agent.serving.HeldVip;
-import dev.quorumvip.agent.serving.local.Journal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,10 +23,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class FileJournal implements Journal, AutoCloseable {
     private final Consumer<Throwable> faults;
     private final Waiting waiting = new Waiting();
     private volatile @Nullable StorageException refused;
-    private final AtomicReference<@Nullable Collection<HeldVip>> newestBound = new AtomicReference<>();
+    private final AtomicReference<@Nullable Supplier<BoundRecord>> newestBound = new AtomicReference<>();
     private final ExecutorService writer =
             Executors.newSingleThreadExecutor(Threads.essential("journal").factory());
 
@@ -121,20 +121,14 @@ public final class FileJournal implements Journal, AutoCloseable {
 
     /** Only the newest of the records that wait for the disk is written, because nothing depends on the others. */
     @Override
-    public void bound(Collection<HeldVip> held) {
-        if (newestBound.getAndSet(held) == null) {
+    public void bound(Supplier<BoundRecord> addresses) {
+        if (newestBound.getAndSet(addresses) == null) {
             submit(() -> {
-                BoundRecord newest = record(Objects.requireNonNull(newestBound.getAndSet(null)));
+                BoundRecord newest =
+                        Objects.requireNonNull(newestBound.getAndSet(null)).get();
                 patiently(() -> directory.bound().write(newest));
             });
         }
-    }
-
-    private static BoundRecord record(Collection<HeldVip> held) {
-        return new BoundRecord(held.stream()
-                .flatMap(h -> h.addresses().stream()
-                        .map(a -> new BoundRecord.Entry(h.linkOf(a.ip()).name(), a.ip(), a.prefixLength())))
-                .collect(Collectors.toUnmodifiableSet()));
     }
 
     @Override
@@ -160,10 +154,12 @@ public final class FileJournal implements Journal, AutoCloseable {
     }
 
     private DiskRehearsal.Result rehearsed() {
+        directory.reserve().refill();
         long begun = loop.now();
         try {
-            disk.measure(1, directory::rehearse);
-            return new DiskRehearsal.Result.Written(Duration.ofNanos(loop.now() - begun));
+            AtomicBoolean onReserve = new AtomicBoolean();
+            disk.measure(1, () -> onReserve.set(directory.rehearse()));
+            return new DiskRehearsal.Result.Written(Duration.ofNanos(loop.now() - begun), onReserve.get());
         } catch (StorageException e) {
             return failed(e);
         }

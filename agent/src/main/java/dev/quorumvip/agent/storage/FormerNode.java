@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the records of the node that used a data directory before, in a separate directory, so that users can look at
- * them. Those of bound addresses, recoveries and hooks stay in place, because the next node needs them. So do the
+ * them. Those of bound addresses, recoveries, rollbacks and hooks stay in place, because the next node needs them. So do the
  * VIP definitions that were saved for users.
  */
 final class FormerNode {
@@ -31,9 +31,11 @@ final class FormerNode {
             KUBERNETES,
             StaticPodState.DIRECTORY,
             DirectoryLock.FILE_NAME,
+            DiskReserve.FILE_NAME,
             RecordSet.SUCCESSION,
             RecordSet.BOUND,
             RecordSet.RECOVERY,
+            RecordSet.ROLLBACK,
             RecordSet.HOOKS);
 
     private FormerNode() {}

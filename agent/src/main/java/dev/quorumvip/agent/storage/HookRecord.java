@@ -1,9 +1,7 @@
 package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.agent.serving.hook.HookCall;
-import dev.quorumvip.agent.serving.hook.HookMemory;
-import dev.quorumvip.agent.serving.hook.HookState;
+import dev.quorumvip.agent.runtime.HookMemory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +24,9 @@ final class HookRecord implements HookMemory {
     }
 
     @Override
-    public Optional<HookCall> recall(String vip) {
+    public Optional<Values> recall(String vip) {
         return Optional.ofNullable(entries().get(vip))
-                .map(entry -> new HookCall(
-                        vip,
-                        HookState.BACKUP,
+                .map(entry -> new Values(
                         entry.priority(),
                         entry.addresses().stream().map(VipAddress::parse).toList()));
     }

@@ -1,7 +1,10 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +22,13 @@ record RecordSet(
         DurableRecord<BoundRecord> bound,
         DurableRecord<StoredInstruction> instruction,
         DurableRecord<Incarnation> incarnation,
-        DurableRecord<MachineMarks> machine) {
+        DurableRecord<MachineMarks> machine,
+        DurableRecord<Generations> generations,
+        DurableRecord<RollbackRecord> rollback) {
     static final String BOUND = "bound";
     static final String SUCCESSION = "succession";
     static final String RECOVERY = "recovery";
+    static final String ROLLBACK = "rollback";
     static final String HOOKS = "hook-calls";
     private static final String DEFINITIONS = "definitions";
 
@@ -44,7 +50,9 @@ record RecordSet(
                 DurableRecord.open(directory, BOUND, 1, BoundRecord.class),
                 DurableRecord.open(directory, "instruction", 1, StoredInstruction.class),
                 DurableRecord.open(directory, "incarnation", 1, Incarnation.class),
-                DurableRecord.open(directory, "machine", 1, MachineMarks.class));
+                DurableRecord.open(directory, "machine", 1, MachineMarks.class),
+                DurableRecord.open(directory, "generations", 1, Generations.class),
+                DurableRecord.open(directory, ROLLBACK, 1, RollbackRecord.class));
     }
 
     /** Whether an agent has written to the directory. */

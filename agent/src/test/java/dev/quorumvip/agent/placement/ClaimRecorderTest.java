@@ -20,14 +20,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** B was assigned a VIP by a leader that is gone. */
+/** B was assigned a VIP. */
 class ClaimRecorderTest {
     private final LoopBench bench = new LoopBench();
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final Set<GrantNumber> bound = new HashSet<>();
-    private final Set<GrantNumber> expected = new HashSet<>();
     private final ClaimRecorder recorder = new ClaimRecorder(
-            bench.loop, log, (vip, assignment) -> bound.contains(assignment.grant()), expected::contains);
+            bench.loop,
+            log,
+            vip -> bound.contains(vip.assignment().orElseThrow().grant()));
     private GrantNumber grant;
 
     @BeforeEach
@@ -61,17 +62,6 @@ class ClaimRecorderTest {
     }
 
     @Test
-    void leavesItToTheHoldersOwnWordWhereThatIsExpected() {
-        bound.add(grant);
-        expected.add(grant);
-        look();
-        assertThat(log.takeProposed()).isEmpty();
-        expected.clear();
-        look();
-        assertThat(log.takeOnlyProposal()).hasSize(1);
-    }
-
-    @Test
     void triesAgainWhatDidNotCommit() {
         bound.add(grant);
         look();
@@ -82,8 +72,7 @@ class ClaimRecorderTest {
     }
 
     @Test
-    void waitsForNobodysWordBeforeAnAssignmentEnds() {
-        expected.add(grant);
+    void recordsTheClaimBeforeAnAssignmentEnds() {
         assertThat(recorder.before(log.state(), ending -> true)).as("not bound").isEmpty();
         bound.add(grant);
         assertThat(recorder.before(log.state(), ending -> ending.session().equals(session(A, 1))))

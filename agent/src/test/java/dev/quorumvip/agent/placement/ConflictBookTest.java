@@ -15,7 +15,6 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
-import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.VipConflict;
 import dev.quorumvip.agent.quorum.nodes.ReportKind;
 import java.net.InetAddress;
@@ -147,8 +146,7 @@ class ConflictBookTest {
         assertThat(state.vip("web").orElseThrow().conflict()).isPresent();
         pass(ReportKind.LIFETIME.multipliedBy(2));
         assertThat(commands()).as("nobody has to repeat it").isEmpty();
-        commit(new Command.RecordTiming(
-                "web", new GrantNumber(1), new TransitionTiming(Optional.empty(), 1, 2, Optional.empty())));
+        commit(new Command.RecordClaim("web", new GrantNumber(1)));
         assertThat(state.vip("web").orElseThrow().conflict()).isEmpty();
         hear(B, STRANGER, ConflictKind.BEFORE_CLAIM);
         assertThat(commands()).as("late").isEmpty();

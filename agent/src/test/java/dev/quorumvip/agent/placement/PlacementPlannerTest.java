@@ -3,7 +3,6 @@ package dev.quorumvip.agent.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -721,31 +720,33 @@ class PlacementPlannerTest {
 
     @Test
     void recordsOnceWhyAVipStaysOnAnUnhealthyHolderAndWhenThatIsOver() {
-        heldAtLevelThree(placed(Map.of(), Map.of(), new Preemption.Never()));
+        heldByA(placed(Map.of(), Map.of(), new Preemption.Never()));
         pause("web");
         unable.add(A);
         ClusterState before = state;
         assertStays(TransitionReason.UNHEALTHY, Stay.Reason.PAUSED);
-        assertThat(ClusterEvents.between(9, before, state)).singleElement().satisfies(event -> {
-            assertThat(event.type()).isEqualTo(EventType.VIP_STAYS);
-            assertThat(event.member()).isEqualTo("a");
-            assertThat(event.detail())
-                    .isEqualTo(
-                            "the virtual IP stays on its node although a health check fails there: the virtual IP is paused");
-        });
+        assertThat(ClusterEvents.between(9, Optional.empty(), before, state))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.type()).isEqualTo(EventType.VIP_STAYS);
+                    assertThat(event.member()).isEqualTo("a");
+                    assertThat(event.detail())
+                            .isEqualTo(
+                                    "the virtual IP stays on its node although a health check fails there: the virtual IP is paused");
+                });
 
         unable.clear();
         before = state;
-        plan(ALL, A).forEach(this::commit);
-        assertThat(ClusterEvents.between(10, before, state))
+        planWithStays(ALL, A).forEach(this::commit);
+        assertThat(ClusterEvents.between(10, Optional.empty(), before, state))
                 .singleElement()
                 .satisfies(event -> assertThat(event.type()).isEqualTo(EventType.VIP_STAY_OVER));
-        assertThat(plan(ALL, A)).isEmpty();
+        assertThat(planWithStays(ALL, A)).isEmpty();
     }
 
     @Test
     void recordsThatNoOtherNodeCanHaveAVip() {
-        heldAtLevelThree(placed(Map.of(), Map.of(), new Preemption.Never()));
+        heldByA(placed(Map.of(), Map.of(), new Preemption.Never()));
         unable.addAll(Set.of(B, C));
         commit(new Command.MoveVip("web", B));
         assertStays(TransitionReason.MOVED, Stay.Reason.NO_SUCCESSOR);
@@ -757,7 +758,7 @@ class PlacementPlannerTest {
 
     @Test
     void recordsWhyAFailingCheckWithAWeightMovesNothing() {
-        heldAtLevelThree(placed(Map.of(), Map.of("a", 150), new Preemption.Never()));
+        heldByA(placed(Map.of(), Map.of("a", 150), new Preemption.Never()));
         lowered.put(A, 20);
         assertStays(TransitionReason.UNHEALTHY, Stay.Reason.NO_HIGHER_PRIORITY);
         lowered.put(A, 60);
@@ -767,20 +768,26 @@ class PlacementPlannerTest {
         assertStays(TransitionReason.UNHEALTHY, Stay.Reason.PREEMPTION_DELAYED);
     }
 
-    private void heldAtLevelThree(VipDefinition definition) {
-        commit(new Command.RaiseLevel(FeatureLevel.THIRD));
+    private void heldByA(VipDefinition definition) {
         commit(new Command.SetVip("web", definition));
         assign("web", A);
     }
 
     private void assertStays(TransitionReason despite, Stay.Reason reason) {
         Command record = new Command.RecordStay("web", new GrantNumber(1), Optional.of(new Stay(despite, reason)));
-        assertThat(plan(ALL, A)).containsExactly(record);
+        assertThat(planWithStays(ALL, A)).containsExactly(record);
         commit(record);
-        assertThat(plan(ALL, A)).as("once it is recorded").isEmpty();
+        assertThat(planWithStays(ALL, A)).as("once it is recorded").isEmpty();
     }
 
+    /** Without the reasons to stay, which are only for display. */
     private List<Command> plan(Set<NodeId> eligible, NodeId leader) {
+        return planWithStays(eligible, leader).stream()
+                .filter(command -> !(command instanceof Command.RecordStay))
+                .toList();
+    }
+
+    private List<Command> planWithStays(Set<NodeId> eligible, NodeId leader) {
         return PlacementPlanner.plan(state, new Scripted(eligible), leader, WALL);
     }
 

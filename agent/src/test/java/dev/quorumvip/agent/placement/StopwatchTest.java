@@ -237,6 +237,12 @@ class StopwatchTest {
     }
 
     @Test
+    void theStartOfAnOutageIsUnknownIfOnlyTheLogSaysThatTheSessionEnded() {
+        failOverTo(THREE, 30_000);
+        assertThat(watch.detectionMillis(grant())).isEmpty();
+    }
+
+    @Test
     void anApplicationWasDownSinceItsHolderSays() {
         List<Downtime> down = List.of(new Downtime(grant(), Duration.ofMillis(2_575)));
         revokeAndHandOver(TransitionReason.UNHEALTHY, 5_000);

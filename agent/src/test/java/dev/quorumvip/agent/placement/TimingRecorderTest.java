@@ -6,7 +6,6 @@ import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -41,7 +40,7 @@ class TimingRecorderTest {
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final AtomicBoolean busy = new AtomicBoolean();
     private final TimingRecorder recorder =
-            new TimingRecorder(A, bench.loop, log, new SignsOfLife(new NodeTable(Duration.ofMillis(500))), busy::get);
+            new TimingRecorder(A, bench.loop, log, new NodeTable(Duration.ofMillis(500)), busy::get);
 
     @BeforeEach
     void giveVips() {
@@ -83,7 +82,8 @@ class TimingRecorderTest {
 
         assertThat(log.state().vips().values())
                 .extracting(v -> v.lastTransition().flatMap(Transition::timing))
-                .containsOnly(Optional.of(new TransitionTiming(Optional.empty(), 7, 9, Optional.of(10L))));
+                .containsOnly(Optional.of(
+                        new TransitionTiming(Optional.empty(), 7, 9, Optional.of(10L)).withDetection(Optional.of(0L))));
         bench.run(() -> recorder.observe(log.state(), true));
         tellAll();
         bench.advance(GATHER.multipliedBy(2));
@@ -91,13 +91,11 @@ class TimingRecorderTest {
     }
 
     @Test
-    void recordsTheDetectionFromLevelThree() {
-        log.append(new Command.RaiseLevel(FeatureLevel.THIRD));
+    void recordsTheDetection() {
         tell(B, timing("v1"));
         bench.advance(GATHER);
         assertThat(log.takeOnlyProposal()).singleElement().isInstanceOfSatisfying(Command.RecordTiming.class, taken -> {
             assertThat(taken.timing().detectionMillis()).contains(0L);
-            assertThat(taken.neededLevel()).isEqualTo(FeatureLevel.THIRD);
         });
     }
 

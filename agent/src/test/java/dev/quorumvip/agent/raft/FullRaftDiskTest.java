@@ -104,6 +104,23 @@ class FullRaftDiskTest {
         }
     }
 
+    @Test
+    void aPeerRestartsAndCommitsWithSpaceFromTheReserve() throws Exception {
+        try (TinyFileSystem disk = TinyFileSystem.mount(directory, "8m")) {
+            Path raft = directory.resolve("raft");
+            Files.write(directory.resolve("reserve"), new byte[4 << 20]);
+            TestPeer peer = TestPeer.founder(1, raft);
+            try (peer) {
+                peer.foundCluster();
+            }
+            disk.fill();
+            try (TestPeer back = TestPeer.elect(TestPeer.again(peer, raft))) {
+                disk.fill();
+                assertThat(back.propose(vip())).containsExactly(new Outcome.Accepted());
+            }
+        }
+    }
+
     private static void assertWaits(Future<?> write) {
         assertThat(write).failsWithin(A_WHILE).withThrowableOfType(TimeoutException.class);
     }

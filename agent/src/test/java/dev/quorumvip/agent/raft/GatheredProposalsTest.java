@@ -27,22 +27,22 @@ class GatheredProposalsTest {
 
     @Test
     void proposesASingleChangeImmediately() {
-        CompletableFuture<Outcome> web = proposals.propose(set("web", 1));
+        CompletableFuture<Outcome> web = proposals.propose(set("web", 1), Duration.ZERO);
         assertThat(log.takeOnlyProposal()).containsExactly(set("web", 1));
         assertThat(web).isNotDone();
         Sample.found(log);
         log.commit();
         assertThat(web.join().accepted()).isTrue();
-        proposals.propose(set("db", 2));
+        proposals.propose(set("db", 2), Duration.ZERO);
         assertThat(log.takeOnlyProposal()).containsExactly(set("db", 2));
     }
 
     @Test
     void batchesWaitingChangesIntoTheNextEntryAndReportsEachOutcome() {
         Sample.found(log);
-        proposals.propose(set("web", 1));
-        CompletableFuture<Outcome> same = proposals.propose(set("db", 1));
-        CompletableFuture<Outcome> other = proposals.propose(set("mail", 3));
+        proposals.propose(set("web", 1), Duration.ZERO);
+        CompletableFuture<Outcome> same = proposals.propose(set("db", 1), Duration.ZERO);
+        CompletableFuture<Outcome> other = proposals.propose(set("mail", 3), Duration.ZERO);
         assertThat(log.takeOnlyProposal()).containsExactly(set("web", 1));
 
         log.commit();
@@ -58,23 +58,23 @@ class GatheredProposalsTest {
         Sample.found(log);
         List<Runnable> later = new ArrayList<>();
         GatheredProposals patient = new GatheredProposals(log, pause -> later::add);
-        patient.propose(set("web", 1));
-        patient.propose(set("db", 2));
-        patient.propose(set("mail", 3));
+        patient.propose(set("web", 1), Duration.ZERO);
+        patient.propose(set("db", 2), Duration.ZERO);
+        patient.propose(set("mail", 3), Duration.ZERO);
         log.takeProposed();
         log.commit();
         assertThat(log.takeOnlyProposal())
                 .as("after one alone there is no waiting")
                 .hasSize(2);
         log.commit();
-        patient.propose(set("ftp", 4));
-        patient.propose(set("dns", 5));
+        patient.propose(set("ftp", 4), Duration.ZERO);
+        patient.propose(set("dns", 5), Duration.ZERO);
         assertThat(log.isUnderWay()).isFalse();
         later.removeFirst().run();
         assertThat(log.takeOnlyProposal()).containsExactly(set("ftp", 4), set("dns", 5));
         log.commit();
         later.removeFirst().run();
-        patient.propose(set("ntp", 6));
+        patient.propose(set("ntp", 6), Duration.ZERO);
         assertThat(log.takeOnlyProposal()).as("nor is there after a while").containsExactly(set("ntp", 6));
     }
 
@@ -87,7 +87,7 @@ class GatheredProposalsTest {
             return Runnable::run;
         });
         for (int host = 1; host <= 51; host++) {
-            paced.propose(set("v" + host, host));
+            paced.propose(set("v" + host, host), Duration.ZERO);
         }
         log.takeProposed();
         log.commit();
@@ -99,8 +99,8 @@ class GatheredProposalsTest {
 
     @Test
     void failsTheChangesOfAnUncommittedEntryAndContinues() {
-        CompletableFuture<Outcome> first = proposals.propose(set("web", 1));
-        CompletableFuture<Outcome> second = proposals.propose(set("db", 2));
+        CompletableFuture<Outcome> first = proposals.propose(set("web", 1), Duration.ZERO);
+        CompletableFuture<Outcome> second = proposals.propose(set("db", 2), Duration.ZERO);
         log.fail();
         assertThat(first).isCompletedExceptionally();
         assertThat(first.exceptionNow()).isInstanceOf(NoQuorumException.class);
@@ -112,9 +112,9 @@ class GatheredProposalsTest {
 
     @Test
     void skipsAbandonedChanges() {
-        proposals.propose(set("web", 1));
-        proposals.propose(set("db", 2)).cancel(false);
-        CompletableFuture<Outcome> third = proposals.propose(set("mail", 3));
+        proposals.propose(set("web", 1), Duration.ZERO);
+        proposals.propose(set("db", 2), Duration.ZERO).cancel(false);
+        CompletableFuture<Outcome> third = proposals.propose(set("mail", 3), Duration.ZERO);
         Sample.found(log);
         log.takeProposed();
         log.commit();
@@ -126,10 +126,10 @@ class GatheredProposalsTest {
     @Test
     void limitsAnEntryToTheLogsMaximumSize() {
         Sample.found(log);
-        proposals.propose(set("web", 1));
+        proposals.propose(set("web", 1), Duration.ZERO);
         // Each takes about 150 bytes, with a name of 60 characters.
         for (int i = 0; i < 500; i++) {
-            proposals.propose(set("v".repeat(50) + i, i % 250));
+            proposals.propose(set("v".repeat(50) + i, i % 250), Duration.ZERO);
         }
         log.takeProposed();
         log.commit();

@@ -2,9 +2,7 @@ package dev.quorumvip.agent.raft;
 
 import static dev.quorumvip.agent.raft.TestPeer.eventually;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.testkit.TestConcurrently;
 import java.nio.file.Path;
@@ -60,7 +58,6 @@ class RaftTimeoutsTest {
     void formGroup() throws Exception {
         leader = TestPeer.founder(1, directory.resolve("1"));
         leader.foundCluster();
-        leader.propose(new Command.RaiseLevel(new FeatureLevel(2)));
         follower = TestPeer.joiner(NODES.incrementAndGet(), directory.resolve("2"), leader);
         relay = new TcpRelay(follower.member.address());
         TreeMap<NodeId, RaftMember> members = new TreeMap<>(TestPeer.members(leader));

@@ -1,11 +1,14 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +41,14 @@ class RatisConsensusContractTest extends ReplicatedLogContract {
     private Group group(RatisConfig.Timing ofLast) throws Exception {
         TestPeer one = TestPeer.founder(1, dir(0));
         peers.add(one);
-        one.foundCluster();
+        Command.Found found = one.found();
+        one.propose(new Command.Found(
+                found.clusterId(),
+                found.founder(),
+                found.name(),
+                found.address(),
+                Optional.empty(),
+                Optional.of(FeatureLevel.BASE)));
         peers.add(TestPeer.joiner(2, dir(1), one));
         peers.add(TestPeer.timed(ofLast, 3, dir(2), RatisConfig.Start.JOIN, one));
         TestPeer.grow(one, peers.get(1), peers.get(2));

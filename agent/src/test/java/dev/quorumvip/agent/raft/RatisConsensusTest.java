@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -109,6 +110,23 @@ class RatisConsensusTest {
         assertThat(one.told.leading()).isTrue();
         assertThat(one.told.leader()).isEqualTo(one.id);
         assertThat(one.consensus.raftMembers()).isEqualTo(members(one));
+    }
+
+    @TestConcurrently
+    void aFollowersProposalHasTheLeadersTimeOnAllPeers() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        one.entryTime = Optional.of(Instant.ofEpochMilli(1_234));
+
+        assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
+
+        for (TestPeer peer : List.of(one, two)) {
+            eventually(
+                    "the entry is applied with its time",
+                    () -> peer.applied.at().equals(one.entryTime));
+            assertThat(peer.applied.state().vips()).containsOnlyKeys("a");
+        }
     }
 
     @TestConcurrently

@@ -26,6 +26,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -416,6 +417,7 @@ class RatisStorageTest {
             assertThatThrownBy(() -> calls.call(
                                     RaftClientRequest.writeRequestType(),
                                     "{\"v\":2}".getBytes(StandardCharsets.UTF_8),
+                                    Duration.ZERO,
                                     answer -> answer)
                             .get(60, TimeUnit.SECONDS))
                     .cause()

@@ -6,7 +6,6 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.agent.model.definition.Gateways;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -16,11 +15,11 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.testkit.TestConcurrently;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -176,18 +175,17 @@ public abstract class ReplicatedLogContract {
     @TestConcurrently
     void whatNotAllMembersCanReadDoesNotGetIntoTheLog() throws Exception {
         Group group = group();
-        Command.SetVip later = new Command.SetVip(
-                "a",
-                VipDefinition.of(VipAddress.parse("192.0.2.9/24"))
-                        .answeringBy(new Gateways(List.of(InetAddress.ofLiteral("192.0.2.1")))));
+        Command later = new Command.Found(new UUID(1, 1), new NodeId(1), "a", ClusterAddress.parse("192.0.2.1:8800"));
         CompletableFuture<List<Outcome>> early = group.node(1).propose(List.of(later));
         group.eventually("it is answered", early::isDone);
         assertThat(early).isCompletedExceptionally();
         commit(group, 0, vip("b", 2));
         assertThat(group.node(0).applied().state().vips()).containsOnlyKeys("b");
 
-        commit(group, 0, new Command.RaiseLevel(new FeatureLevel(2)));
-        commit(group, 1, later);
+        commit(group, 0, new Command.RaiseLevel(FeatureLevel.NEWEST));
+        CompletableFuture<List<Outcome>> late = group.node(1).propose(List.of(later));
+        group.eventually("it is answered", late::isDone);
+        assertThat(late).isCompletedWithValue(List.of(new Outcome.Refused(RefusalCause.ALREADY_FOUNDED)));
         assertAllAgree(group);
     }
 

@@ -18,11 +18,13 @@ import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.testkit.Ports;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -44,6 +46,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.Daemon;
@@ -98,6 +101,8 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     final List<Applied> restored = Collections.synchronizedList(new ArrayList<>());
 
     /** Said to every proposal that this peer is to make an entry of. */
+    volatile Optional<Instant> entryTime = Optional.empty();
+
     volatile Optional<String> objection = Optional.empty();
 
     private final List<Applied> seen = Collections.synchronizedList(new ArrayList<>());
@@ -113,7 +118,19 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             RatisConfig.Timing timing,
             PortSecurity security,
             Duration sync) {
-        this.disk = new SlowDisk(sync);
+        this(id, directory, member, start, voters, timing, security, new SlowDisk(sync));
+    }
+
+    private TestPeer(
+            long id,
+            Path directory,
+            RaftMember member,
+            RatisConfig.Start start,
+            SortedMap<NodeId, RaftMember> voters,
+            RatisConfig.Timing timing,
+            PortSecurity security,
+            SlowDisk disk) {
+        this.disk = disk;
         this.id = new NodeId(id);
         this.member = member;
         this.timing = timing;
@@ -173,6 +190,24 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             throws Exception {
         return started(
                 new TestPeer(id, directory, member(1), start, new TreeMap<>(), timing, PortSecurity.none(), sync));
+    }
+
+    /** One that runs {@code observer} before and after each sync. */
+    static TestPeer observed(long id, Path directory, RatisConfig.Start start, Runnable observer) throws Exception {
+        SlowDisk disk = new SlowDisk(Duration.ZERO, () -> {
+            observer.run();
+            return System.nanoTime();
+        });
+        return started(
+                new TestPeer(id, directory, member(1), start, new TreeMap<>(), TIMING, PortSecurity.none(), disk));
+    }
+
+    /** Takes a snapshot of all that is applied. */
+    void takeSnapshot() throws IOException {
+        LocalPeer local = consensus.localPeer();
+        SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
+                ClientId.randomId(), local.id(), RaftGroupId.valueOf(CLUSTER), 0, LIMIT.toMillis(), 1);
+        assertThat(local.server().snapshotManagement(request).isSuccess()).isTrue();
     }
 
     /** One whose connections are secured. */
@@ -347,6 +382,11 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     @Override
     public Optional<String> objection(ClusterState state, List<Command> proposal) {
         return objection;
+    }
+
+    @Override
+    public Optional<Instant> entryTime() {
+        return entryTime;
     }
 
     @Override

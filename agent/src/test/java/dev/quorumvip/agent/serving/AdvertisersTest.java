@@ -37,8 +37,9 @@ class AdvertisersTest implements Advertiser.Listener {
     private final List<String> calls = new ArrayList<>();
     private final Recorder layer2 = new Recorder("layer2");
     private final Recorder route = new Recorder("route");
-    private final Advertisers all =
-            new Advertisers(layer2, Map.of(Advertise.ROUTE, (listener, segment) -> route), this);
+    private VipDefinition definition = VipDefinition.of(ADDRESS);
+    private final Advertisers all = new Advertisers(
+            layer2, Map.of(Advertise.ROUTE, (listener, segment) -> route), vip -> this.definition, this);
 
     @Test
     void onlyLayer2VipsAreProbed() {
@@ -69,20 +70,8 @@ class AdvertisersTest implements Advertiser.Listener {
     }
 
     @Test
-    void aVipWithoutDefinitionStaysWithItsAdvertiser() {
-        define(Advertise.ROUTE);
-        bind();
-
-        all.defined(List.of(), Map.of());
-        all.tick();
-        all.withdraw(HELD);
-
-        assertThat(calls).containsExactly("route advertises", "route withdraws");
-    }
-
-    @Test
     void aModeThatTheMachineLacksIsNeverConfirmed() {
-        VipDefinition definition = define(Advertise.PROVIDER);
+        define(Advertise.PROVIDER);
         bind();
 
         assertThat(all.inability(definition)).contains(InabilityReason.NO_PROVIDER);
@@ -101,10 +90,9 @@ class AdvertisersTest implements Advertiser.Listener {
         assertThat(calls).containsExactly("released");
     }
 
-    private VipDefinition define(Advertise mode) {
-        VipDefinition definition = VipDefinition.of(ADDRESS).advertisedBy(mode);
+    private void define(Advertise mode) {
+        definition = VipDefinition.of(ADDRESS).advertisedBy(mode);
         all.defined(List.of(definition), Map.of("web", definition));
-        return definition;
     }
 
     private void bind() {

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.simulation;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.finding.Denial;
@@ -41,6 +42,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Machines that run {@link SimulatedNode}s, and the commands that an administrator has for them. */
@@ -74,6 +76,14 @@ final class AdministeredCluster {
 
     final Set<SimulatedMachine> withoutAddress = new HashSet<>();
 
+    /** Until they start a Raft peer, their data directories look as if a release of feature level 4 had written them. */
+    final Set<SimulatedMachine> withOlderData = new HashSet<>();
+
+    /** Large packets do not reach them: they get no log entries and no views, but all datagrams. */
+    final Set<SimulatedMachine> behindSmallMtu = new HashSet<>();
+
+    RollbackRules rollbackRules = RollbackRules.ALL;
+
     private final VipAddress vip;
     private Set<SimulatedMachine> cutOff = Set.of();
     private @Nullable SimulatedMachine founder;
@@ -99,7 +109,12 @@ final class AdministeredCluster {
 
     /** So many machines, on which no agent runs yet. Nothing happens to them unless the test asks for it. */
     static AdministeredCluster of(int machines) {
-        return new AdministeredCluster(1, AdministratorSabotage.NONE, random -> plan(machines));
+        return of(machines, 1);
+    }
+
+    /** Like {@link #of(int)}, with other random delays. */
+    static AdministeredCluster of(int machines, long seed) {
+        return new AdministeredCluster(seed, AdministratorSabotage.NONE, random -> plan(machines));
     }
 
     /** Starts all machines, and waits until they serve the VIP {@code web} and as many vote as can. */
@@ -116,7 +131,6 @@ final class AdministeredCluster {
                 name,
                 TODAY,
                 FailoverProfile.BALANCED,
-                false,
                 true,
                 false,
                 () -> new CheckPolicy(name, AllowedCommands.NONE, false),
@@ -193,6 +207,33 @@ final class AdministeredCluster {
         directory.saveFormerVips();
         directory.replaceNode();
         machine.disk.recovery = Optional.empty();
+        machine.disk.rollback = Optional.empty();
+    }
+
+    /** Takes a snapshot of the machine's disk. Running the result cuts the power, and returns the disk to the snapshot. */
+    Runnable snapshot(SimulatedMachine machine) {
+        world.tell("snapshot of " + machine);
+        NodeId node = machine.node;
+        SimulatedDisk.Contents snapshot = machine.disk.snapshot();
+        return () -> {
+            world.tell("roll back " + machine);
+            machine.kill();
+            machine.node = node;
+            machine.disk = snapshot;
+            snapshot.log.ifPresent(log -> {
+                SimulatedGroup group = Objects.requireNonNull(groups.get(log.clusterId));
+                // A peer that was or is alone in its group gets the missing entries from nobody.
+                if (IntStream.of(log.index, group.log.lastIndex())
+                        .anyMatch(index -> group.membersAt(index).keySet().equals(Set.of(node)))) {
+                    log.branch = Optional.of(new SimulatedGroup(group, log.index));
+                }
+            });
+        };
+    }
+
+    /** Follows the cluster that this machine is in, which a recovery without an administrator may have founded. */
+    void follow(SimulatedMachine machine) {
+        current = machine.disk.membership.map(Membership::clusterId).or(() -> current);
     }
 
     /** {@code quorumvip recover}, by an administrator who cancels it if a machine runs and does not answer. */
@@ -242,18 +283,37 @@ final class AdministeredCluster {
     }
 
     Optional<SavedDefinitions> definitionsOn(SimulatedMachine machine) {
-        return machine.disk.membership.flatMap(own -> SavedDefinitions.newest(
-                own.clusterId(),
-                machine.node,
-                machine.disk
-                        .log
-                        .filter(log -> log.incarnation == own.raftIncarnation() && groups.containsKey(log.clusterId))
-                        .map(log -> new Applied(
-                                log.index,
-                                Objects.requireNonNull(groups.get(log.clusterId))
-                                        .log
-                                        .at(log.index))),
-                machine.disk.copy));
+        return machine.disk
+                .membership
+                .flatMap(own -> SavedDefinitions.newest(
+                        own.clusterId(),
+                        machine.node,
+                        machine.disk
+                                .log
+                                .filter(log ->
+                                        log.incarnation == own.raftIncarnation() && groups.containsKey(log.clusterId))
+                                .map(log -> new Applied(
+                                        log.index,
+                                        log.branch
+                                                .orElse(Objects.requireNonNull(groups.get(log.clusterId)))
+                                                .log
+                                                .at(log.index))),
+                        machine.disk.copy))
+                .map(saved -> withOlderData.contains(machine) ? atLevelFour(saved) : saved);
+    }
+
+    private static SavedDefinitions atLevelFour(SavedDefinitions s) {
+        return new SavedDefinitions(
+                s.clusterId(),
+                s.logIndex(),
+                4,
+                s.keptEven(),
+                s.vips(),
+                s.voterSetVersion(),
+                s.members(),
+                s.labels(),
+                s.drained(),
+                s.lastNumber());
     }
 
     boolean knowsVip(SimulatedMachine machine) {

@@ -68,6 +68,19 @@ final class AdministratorChecks {
         changesIn(known).forEach(change -> acknowledged.replace(change, successor));
     }
 
+    /** No rule can keep the changes that an only voter has not yet passed on. */
+    void onlyDiskIsLost(SimulatedMachine machine) {
+        if (cluster.state().voters().orElseThrow().members().keySet().equals(Set.of(machine.node))) {
+            acknowledged
+                    .keySet()
+                    .retainAll(cluster.world.machines().stream()
+                            .filter(other -> other != machine)
+                            .flatMap(other -> cluster.definitionsOn(other).stream())
+                            .flatMap(AdministratorChecks::changesIn)
+                            .toList());
+        }
+    }
+
     /** Nothing relates the grants of the new cluster to earlier ones. */
     void foundedAnew() {
         replaced.clear();
@@ -98,6 +111,10 @@ final class AdministratorChecks {
 
     /** Call it several times a second. */
     void checkStatus() {
+        if (cluster.rollbackRules == RollbackRules.SESSION_NUMBER_ONLY) {
+            // An unnoticed rollback shows here at once. The test looks for what comes of it.
+            return;
+        }
         checkGrant();
         long now = cluster.world.time.now();
         for (SimulatedGroup group : cluster.groups.values()) {

@@ -3,15 +3,12 @@ package dev.quorumvip.agent.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
-import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.serving.address.AddressFamily;
 import dev.quorumvip.agent.simulation.KernelFaults.Adapter;
 import dev.quorumvip.agent.simulation.KernelFaults.Mode;
 import dev.quorumvip.agent.simulation.KernelTrial.Fault;
 import dev.quorumvip.agent.testkit.NoLogging;
-import dev.quorumvip.api.InabilityStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -88,31 +85,6 @@ class KernelFaultSimulationTest {
         cluster.world.time.pass(SHOWS_WITHIN);
         assertThat(cluster.statements()).hasSize(3).allMatch(said -> said.failures() == 1);
         assertThat(sinceRehearsal(cluster, 1)).isLessThan(SHOWS_WITHIN);
-    }
-
-    @Test
-    void olderVotersGetAReasonThatTheyKnow() {
-        CalmCluster cluster = new CalmCluster(
-                3,
-                FailoverProfile.BALANCED,
-                message -> Optional.of(
-                        message instanceof Message.LevelReply reply
-                                ? new Message.LevelReply(
-                                        reply.clusterId(),
-                                        reply.epoch(),
-                                        reply.told(),
-                                        FeatureLevel.FOURTH,
-                                        reply.restarted())
-                                : message));
-        cluster.form(3);
-        cluster.machine(1).kernel.faults.cause(Adapter.GATES, Mode.FAILS, AddressFamily.IPV4);
-        cluster.world.time.pass(SHOWS_WITHIN);
-
-        assertThat(cluster.state().level()).isEqualTo(FeatureLevel.FOURTH);
-        assertThat(cluster.views())
-                .hasSize(3)
-                .allSatisfy(view -> assertThat(view.vips().getFirst().unable())
-                        .containsExactly(new InabilityStatus(cluster.name(1), "NO_INTERFACE")));
     }
 
     @Test

@@ -83,6 +83,11 @@ final class KernelFaults {
         }
     }
 
+    /** The fence still works, by transactions. */
+    void disableArpOnLoopback() {
+        gates.disableArpOnLoopback();
+    }
+
     void repair() {
         gates.repair();
         refused.clear();

@@ -207,7 +207,7 @@ final class KernelTrial {
                         .filter(vip -> vip.name().equals(name(family)))
                         .findFirst()
                         .orElseThrow()
-                        .obstaclesByNode(view.members());
+                        .obstaclesByNode();
                 return view.failureTolerance() != null
                         && view.failureTolerance().failures() == failed.size()
                         && IntStream.range(0, machines)

@@ -31,7 +31,7 @@ final class LargeCluster {
      * @param entries in the log when the voters have stopped changing
      * @param datagrams a second, at rest
      * @param idleCpu a second, at rest
-     * @param answerBytes a second, to spares, while the log grows by an entry a second
+     * @param answerBytes a second, to spares, while the log grows by ten entries a second
      * @param failover the longest from the holder's last renewal until another machine serves
      * @param longestStep of an agent during the failovers
      * @param tenthCpu to expire a tenth of the members, which die at once
@@ -93,6 +93,7 @@ final class LargeCluster {
         long datagrams = most(load -> load.datagrams) / IDLE.toSeconds();
         Duration idleCpu = Duration.ofNanos(most(load -> load.cpuNanos) / IDLE.toSeconds());
 
+        growLog(); // A leader sends each spare the whole state once.
         resetLoads();
         growLog();
         long answerBytes = most(load -> load.answerBytes) / BUSY.toSeconds();
@@ -108,10 +109,10 @@ final class LargeCluster {
     }
 
     private void growLog() {
-        for (int second = 0; second < BUSY.toSeconds(); second++) {
+        for (int entry = 0; entry < 10 * BUSY.toSeconds(); entry++) {
             world.raft.append(List.of(new Command.LabelMember(
-                    cluster.machine(0).node, new TreeMap<>(Map.of("second", String.valueOf(second))))));
-            world.time.pass(Duration.ofSeconds(1));
+                    cluster.machine(0).node, new TreeMap<>(Map.of("entry", String.valueOf(entry))))));
+            world.time.pass(Duration.ofMillis(100));
         }
     }
 

@@ -133,6 +133,34 @@ class OnlyVoteSimulationTest {
         assertThat(cluster.comesToServeWithout(0)).isTrue();
     }
 
+    @Test
+    void aStopWaitsWhileTheMoveOfTheVoteMakesProgress() {
+        CalmCluster cluster = two();
+        var change = cluster.world.raft.withhold(Command.ChangeVoters.class::isInstance);
+        var settling = cluster.world.raft.withhold(Command.Settled.class::isInstance);
+
+        cluster.machine(0).terminate();
+        cluster.world.time.pass(Duration.ofSeconds(6));
+        cluster.world.raft.release(change);
+        cluster.world.time.pass(Duration.ofSeconds(6));
+        assertThat(cluster.machine(0).runs()).isTrue();
+        cluster.world.raft.release(settling);
+
+        assertThat(cluster.await(() -> !cluster.machine(0).runs())).isTrue();
+        assertThat(cluster.comesToServeWithout(0)).isTrue();
+    }
+
+    @Test
+    void aStopGivesUpWhenTheMoveOfTheVoteIsStuck() {
+        CalmCluster cluster = two();
+        cluster.world.raft.withhold(Command.ChangeVoters.class::isInstance);
+
+        cluster.machine(0).terminate();
+
+        cluster.world.time.pass(Duration.ofSeconds(11));
+        assertThat(cluster.machine(0).runs()).isFalse();
+    }
+
     /** The simulation checks all the time that there are never two holders. */
     @ParameterizedTest(name = "machines {0}")
     @ValueSource(strings = {"0", "1", "01"})

@@ -8,8 +8,11 @@ import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.nodes.ReportKind;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.testkit.NoLogging;
+import dev.quorumvip.api.Finding;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,46 @@ class ProofSimulationTest {
         cluster.machine(2).medium.repair();
         cluster.world.time.pass(SHOWS_WITHIN);
         assertSurvives(cluster, 1);
+    }
+
+    @Test
+    void aVoterThatGetsLeasesButNoLogDoesNotCountUntilItCatchesUp() {
+        CalmCluster cluster = formed(3, FailoverProfile.BALANCED);
+        cluster.world.raft.lead(cluster.machine(1).node);
+        cluster.world.time.pass(Duration.ofSeconds(1));
+        withholdLog(cluster, 2);
+        cluster.world.time.pass(Duration.ofSeconds(15));
+        assertThat(cluster.statements()).hasSize(2).allSatisfy(said -> {
+            assertThat(said.failures()).isZero();
+            assertThat(said.advice()).contains("the log does not reach node " + cluster.name(2));
+        });
+        assertThat(cluster.views().getFirst().reported())
+                .filteredOn(FindingCode.VOTER_WITHOUT_LOG::matches)
+                .extracting(Finding::subject)
+                .containsExactly(cluster.name(2));
+
+        cluster.world.raft.heal();
+        cluster.world.time.pass(Duration.ofSeconds(2));
+        assertSurvives(cluster, 1);
+    }
+
+    @Test
+    void aSpareTakesTheVoteOfAVoterWithoutLog() {
+        CalmCluster cluster = formed(4, FailoverProfile.BALANCED);
+        List<Integer> followers =
+                cluster.voters().stream().filter(number -> number != 0).sorted().toList();
+        cluster.world.raft.lead(cluster.machine(followers.getFirst()).node);
+        cluster.world.time.pass(Duration.ofSeconds(1));
+
+        withholdLog(cluster, followers.getLast());
+
+        cluster.world.time.pass(SHOWS_WITHIN.multipliedBy(2));
+        assertThat(cluster.voters()).hasSize(3).doesNotContain(followers.getLast());
+    }
+
+    private static void withholdLog(CalmCluster cluster, int number) {
+        cluster.world.raft.lag(cluster.machine(number).node, Duration.ofDays(1));
+        cluster.label("rack", "a", 0);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -191,7 +192,8 @@ final class RecoveryMachine {
             log.commitAtOnce();
             SessionId session = new SessionId(node, 1);
             log.append(
-                    new Command.Found(cluster, node, "founder", address, numberFloor(next)),
+                    new Command.Found(cluster, node, "founder", address, numberFloor(next), Optional.empty()),
+                    new Command.RaiseLevel(FeatureLevel.BASE),
                     new Command.OpenSession(session));
             new DefinitionRestorer(node, loop, log, next, () -> !retired, () -> {
                         log.append(new Command.Assign("web", session, TransitionReason.VIP_CHANGED, 0));
@@ -274,6 +276,9 @@ final class RecoveryMachine {
                 then.run();
             }
         }
+
+        @Override
+        public void ifRefuses(ClusterAddress member, Runnable then) {}
 
         @Override
         public void ifOwnAddressIsLost(Runnable then) {}

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * Three or five voters lose their majority, are recovered up to four times, and come back, in virtual time. The recovery
  * protocol is the real one. Leases are abstract, since {@link SingleHolderSimulation} covers them. The administrator
- * keeps their word as in {@code docs/model/recover.pml}.
+ * keeps their word as in {@code model/recover.pml}.
  *
  * <p>It checks that two machines never serve, that a cluster with a majority is never replaced, that grants go on rising, and that in the end one
  * machine serves and all others have retired.

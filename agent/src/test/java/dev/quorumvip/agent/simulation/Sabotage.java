@@ -14,7 +14,7 @@ enum Sabotage {
     LEASE_OUTLASTS_THE_PROMISE("a holder counts its lease for longer than the voters promised"),
     /**
      * Uses clock rates that differ by 30%, because the real ρ did not reveal the fault. Its 30 ms, a thousandth of the
-     * longest lease, is about the sum of a gate's early closing (ADR 9) and a failover's message delays.
+     * longest lease, is about the sum of a gate's early closing (ADR 3) and a failover's message delays.
      */
     PROMISE_WITHOUT_RHO("a voter promises for no longer than the lease lasts on its own clock"),
     CLOCKS_DRIFT_BEYOND_RHO("clocks differ in rate by more than the promises are stretched for"),

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** A provider that attaches IPv4 addresses and whole IPv6 /64s, and each machine's program for it. */
 final class SimulatedCloud {
@@ -44,14 +42,9 @@ final class SimulatedCloud {
         this.time = time;
     }
 
-    Advertiser.Factory advertiser(
-            SimulatedMachine machine,
-            SimulatedLife life,
-            AgentLoop loop,
-            FindingBoard findings,
-            Supplier<FeatureLevel> level) {
+    Advertiser.Factory advertiser(SimulatedMachine machine, SimulatedLife life, AgentLoop loop, FindingBoard findings) {
         return (listener, layer2) ->
-                new ProviderAdvertiser(PROVIDER, call -> start(call, machine, life), loop, findings, level, listener);
+                new ProviderAdvertiser(PROVIDER, call -> start(call, machine, life), loop, findings, listener);
     }
 
     /** The machine that gets the address's traffic. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 record SimulatedDirectory(AdministeredCluster cluster, SimulatedMachine machine) implements NodeStart.Directory {
     @Override
     public StoredNode stored() {
-        return new StoredNode(machine.node, machine.disk.membership, machine.disk.recovery);
+        return new StoredNode(machine.node, machine.disk.membership, machine.disk.recovery, machine.disk.rollback);
     }
 
     @Override
@@ -33,6 +33,7 @@ record SimulatedDirectory(AdministeredCluster cluster, SimulatedMachine machine)
         machine.wipe(cluster.world.newNode());
         machine.disk.former = former;
         machine.disk.recovery = before.recovery;
+        machine.disk.rollback = before.rollback;
     }
 
     @Override

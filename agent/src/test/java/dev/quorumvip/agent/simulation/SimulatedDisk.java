@@ -1,25 +1,27 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.quorum.lifecycle.Journal;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.LeaseWork;
-import dev.quorumvip.agent.serving.HeldVip;
-import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.storage.FileJournal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * What one process writes to its machine's disk: in order, each a while after it was asked for. What a crash overtakes
@@ -36,6 +38,27 @@ final class SimulatedDisk implements Journal {
         Optional<Instruction> instruction = Optional.empty();
         Optional<SavedDefinitions> copy = Optional.empty();
         Optional<SimulatedPeer.Stored> log = Optional.empty();
+        Generations generations = Generations.NONE;
+        Optional<RollbackRecord> rollback = Optional.empty();
+
+        /** Whether this is a snapshot. Only the simulation's checks know that. */
+        boolean restored;
+
+        Contents snapshot() {
+            Contents snapshot = new Contents();
+            snapshot.promised = promised;
+            snapshot.epoch = epoch;
+            snapshot.membership = membership;
+            snapshot.recovery = recovery;
+            snapshot.former = former;
+            snapshot.instruction = instruction;
+            snapshot.copy = copy;
+            snapshot.log = log.map(SimulatedPeer.Stored::copy);
+            snapshot.generations = generations;
+            snapshot.rollback = rollback;
+            snapshot.restored = true;
+            return snapshot;
+        }
     }
 
     private final Contents contents;
@@ -100,7 +123,7 @@ final class SimulatedDisk implements Journal {
     }
 
     @Override
-    public void bound(Collection<HeldVip> held) {}
+    public void bound(Supplier<BoundRecord> addresses) {}
 
     @Override
     public void nextSessionEpoch(LongConsumer then) {

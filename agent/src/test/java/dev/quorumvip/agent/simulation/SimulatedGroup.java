@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,14 @@ final class SimulatedGroup {
         groups.put(0, new TreeMap<>());
         append(new TreeMap<>(Map.of(founder.node(), founder.member())));
         founder.store(log.lastIndex());
+        world.time.every(TICK, this::tick);
+    }
+
+    /** A group that has only the first entries of another one. */
+    SimulatedGroup(SimulatedGroup original, int lastIndex) {
+        this.world = original.world;
+        IntStream.rangeClosed(1, lastIndex).forEach(index -> log.append(original.log.entry(index)));
+        groups.putAll(original.groups.headMap(lastIndex, true));
         world.time.every(TICK, this::tick);
     }
 
@@ -86,8 +95,7 @@ final class SimulatedGroup {
 
     /** Empty if there is no leader with a majority, or if it does not take the entry. */
     Optional<List<Outcome>> commit(SimulatedPeer asker, List<Command> commands) {
-        if (leaderFor(asker).isEmpty()
-                || commands.stream().anyMatch(c -> !log.newest().level().covers(c.neededLevel()))) {
+        if (leaderFor(asker).isEmpty() || log.newest().missingLevel(commands).isPresent()) {
             return Optional.empty();
         }
         List<Outcome> outcomes = log.append(commands);

@@ -112,6 +112,10 @@ final class SimulatedKernel implements AddressTable {
         gates.flushRuleset();
     }
 
+    void recover(NftFence fence) {
+        gates.recover(fence);
+    }
+
     void restore(NftFence fence) {
         gates.restore(fence);
     }

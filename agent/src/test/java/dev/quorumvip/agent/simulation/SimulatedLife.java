@@ -5,9 +5,7 @@ import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -29,7 +27,6 @@ import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
-import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
@@ -40,27 +37,23 @@ import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.api.FailureTolerance;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One run of an agent's process: the real {@link Assembly} on simulated ports. */
 sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode {
-    /** Short enough for the feature level to rise during faults. */
-    private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
-
     ;
 
     final SingleHolderSimulation world;
     final SimulatedMachine machine;
     final NodeId self;
+    final SimulatedPortFilter ports;
     private final AgentLoop loop;
     private final SimulatedReplica replica;
     private final AgentLoop connectionsLoop;
@@ -72,6 +65,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         this.world = world;
         this.machine = machine;
         this.self = machine.node;
+        this.ports = new SimulatedPortFilter(world.time, work -> machine.run(this, work));
         this.loop = new AgentLoop("never started", () -> machine.readClock(Happening.HELD_UP_ELSEWHERE), e -> {
             throw new AssertionError(e);
         });
@@ -120,7 +114,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
             public void close() {}
         };
         machine.routes = new SimulatedRouteTable(SimulatedKernel.INDEX);
-        Tables tables = new Tables(machine.nftablesError);
+        ports.error = machine.nftablesError;
         Host.Kernel kernel = new Host.Kernel(
                 machine.kernel,
                 machine.kernel.links(),
@@ -131,15 +125,10 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 },
                 fence(),
                 RouterRole.HOST,
-                tables,
-                tables);
+                ports,
+                new Egress(machine.nftablesError));
         FindingBoard findings = new FindingBoard();
-        Advertiser.Factory provider = world.cloud.advertiser(
-                machine,
-                this,
-                loop,
-                findings,
-                () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
+        Advertiser.Factory provider = world.cloud.advertiser(machine, this, loop, findings);
         Host.Programs programs = new Host.Programs(
                 Map.of(Advertise.PROVIDER, provider),
                 new SimulatedChecks(world, machine, this),
@@ -171,18 +160,16 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                         DefaultInterface.named(SimulatedKernel.INTERFACE),
                         machine.labels(),
                         voters,
-                        DOWNGRADE_WINDOW,
+                        world.downgradeWindow(),
                         world.segment.rateLimit));
         assembly = made;
-        answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
+        answers = new LeaderAnswers(
+                consensus, machine::clock, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
         return made;
     }
 
-    /** The nftables tables for the fields {@code ports} and {@code egress}. They filter nothing. */
-    private record Tables(Optional<String> problem) implements PortFilter, SourceNat {
-        @Override
-        public void limit(Map<InetAddress, Set<Port>> open) {}
-
+    /** The nftables tables for the field {@code egress}. They translate nothing. */
+    private record Egress(Optional<String> problem) implements SourceNat {
         @Override
         public void translate(Sources sources) {}
 
@@ -236,6 +223,9 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
 
     private Fence fence() {
         LeaseTiming timing = machine.plan.timing();
+        if (machine.fenceError.isPresent()) {
+            return Fence.byKernelFence(new UnavailableFence(machine.fenceError), timing);
+        }
         if (!machine.plan.fenced() || machine.nftablesError.isPresent()) {
             Fence fence = Fence.byAddressLifetime(timing, machine.nftablesError.orElse("this machine has none"));
             return world.sabotage == Sabotage.LIFETIMES_END_IN_TIME
@@ -369,9 +359,14 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     }
 
     @Override
+    public void rolledBack(ClusterAddress witness) {
+        notThisNode("the log knows a later session");
+    }
+
+    @Override
     public void notThisNode(String why) {
         if (world.sabotage != Sabotage.SESSION_IS_RESUMED) {
-            throw new AssertionError(why);
+            throw new AssertionError(why + "\n" + String.join("\n", world.story()));
         }
     }
 

@@ -55,6 +55,9 @@ final class SimulatedMachine {
     /** Why the kernel refuses the nftables tables of agents that start from now on. */
     Optional<String> nftablesError = Optional.empty();
 
+    /** Why the kernel fence cannot be armed, although it is not switched off. */
+    Optional<String> fenceError = Optional.empty();
+
     /** Those of the newest life. */
     SimulatedRouteTable routes = new SimulatedRouteTable(SimulatedKernel.INDEX);
 
@@ -473,7 +476,7 @@ final class SimulatedMachine {
         }
         boolean inCall = where == Happening.HELD_UP_IN_KERNEL_CALL;
         // What the kernel does after a hold-up without a fence is undone by the next instruction, or after one more
-        // lifetime if that one never comes: that this does not happen is assumed (ADR 5).
+        // lifetime if that one never comes: that this does not happen is assumed (ADR 3).
         if ((heldUpInThisTurn && !plan.fenced()) || !world.holdsUp(inCall)) {
             return;
         }

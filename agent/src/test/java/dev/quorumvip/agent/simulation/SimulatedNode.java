@@ -2,7 +2,6 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.node.Node;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -15,7 +14,9 @@ import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
@@ -25,7 +26,6 @@ import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
 import dev.quorumvip.agent.status.ClusterStatusReport;
-import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.api.MemberStatus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,12 +62,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
 
     void begin(NodeSettings settings) {
         Node begun = new Node(
-                assemble(consensus, disk),
-                settings,
-                cluster.setups.apply(machine),
-                world.chance.random(),
-                this,
-                (clusterId, view) -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
+                assemble(consensus, disk), settings, cluster.setups.apply(machine), world.chance.random(), this);
         node = begun;
         plane = begun.newControlPlane(Path.of("/var/lib/quorumvip"), new VirtualWaiter());
         begun.lifecycle().resume();
@@ -178,6 +173,16 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     }
 
     @Override
+    public Generations generations() {
+        return contents.generations;
+    }
+
+    @Override
+    public Optional<RollbackRecord> rollback() {
+        return contents.rollback;
+    }
+
+    @Override
     public Optional<NodeId> former() {
         return contents.former;
     }
@@ -193,6 +198,11 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     }
 
     @Override
+    public boolean hasPassedUpgradeGate() {
+        return contents.log.isPresent() && !cluster.withOlderData.contains(machine);
+    }
+
+    @Override
     public long longestPromiseNanos() {
         return contents.promised.longestPromiseNanos();
     }
@@ -200,6 +210,21 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     @Override
     public void write(RecoveryRecord record, Runnable then) {
         disk.write(() -> contents.recovery = Optional.of(record), then);
+    }
+
+    @Override
+    public void write(Generations record, Runnable then) {
+        if (cluster.rollbackRules == RollbackRules.ALL) {
+            disk.write(() -> contents.generations = record, then);
+        }
+    }
+
+    @Override
+    public void write(RollbackRecord record, Runnable then) {
+        if (!contents.restored) {
+            throw new AssertionError(cluster.describe(machine + " takes a restart for a rollback"));
+        }
+        disk.write(() -> contents.rollback = Optional.of(record), then);
     }
 
     @Override
@@ -217,6 +242,11 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
 
     @Override
     public CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership) {
+        if (cluster.rollbackRules == RollbackRules.SESSION_NUMBER_ONLY
+                && lifecycle().cluster().isEmpty()) {
+            // An only voter then knows no member to ask.
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         return lastSave.thenApply(saved -> cluster.definitionsOn(machine));
     }
 
@@ -235,6 +265,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
                             .orElseGet(() ->
                                     new SimulatedPeer.Stored(membership.clusterId(), membership.raftIncarnation()));
                     contents.log = Optional.of(log);
+                    cluster.withOlderData.remove(machine);
                     peer = new SimulatedPeer(cluster, this, log);
                     consensus.use(peer);
                     started.run();
@@ -264,9 +295,6 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     public SurveyProbes probes() {
         return new SimulatedProbes(cluster, machine);
     }
-
-    @Override
-    public void levelSeen(FeatureLevel level) {}
 
     @Override
     public UUID newClusterId() {

@@ -23,9 +23,18 @@ final class SimulatedPeer implements Consensus {
         final long incarnation;
         int index;
 
+        /** The branch of the log that this peer continues alone after a rollback. */
+        Optional<SimulatedGroup> branch = Optional.empty();
+
         Stored(UUID clusterId, long incarnation) {
             this.clusterId = clusterId;
             this.incarnation = incarnation;
+        }
+
+        Stored copy() {
+            Stored copy = new Stored(clusterId, incarnation);
+            copy.index = index;
+            return copy;
         }
     }
 
@@ -53,10 +62,10 @@ final class SimulatedPeer implements Consensus {
         this.member = new RaftMember(process.machine.address, disk.incarnation);
         this.applied = world.chance.below(2) == 0 ? disk.index : world.chance.below(disk.index + 1);
         this.applying = applied;
-        SimulatedGroup known = cluster.groups.get(disk.clusterId);
+        SimulatedGroup known = disk.branch.orElse(cluster.groups.get(disk.clusterId));
         this.group = known == null ? new SimulatedGroup(world, this) : known;
         this.configured = disk.index;
-        cluster.groups.put(disk.clusterId, group);
+        cluster.groups.putIfAbsent(disk.clusterId, group);
         group.connect(this);
         watchOwnRemoval();
     }
@@ -82,7 +91,13 @@ final class SimulatedPeer implements Consensus {
     }
 
     void store(int index) {
-        disk.index = index;
+        if (getsLargePackets()) {
+            disk.index = index;
+        }
+    }
+
+    private boolean getsLargePackets() {
+        return !cluster.behindSmallMtu.contains(process.machine);
     }
 
     /** Applies what it has stored, if it has a leader or has just had one. */
@@ -126,7 +141,9 @@ final class SimulatedPeer implements Consensus {
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
-        return call(() -> group.leaderFor(this).flatMap(leader -> leader.process.answerAsLeader(question)));
+        return call(() -> group.leaderFor(this)
+                .filter(any -> getsLargePackets())
+                .flatMap(leader -> leader.process.answerAsLeader(question)));
     }
 
     @Override

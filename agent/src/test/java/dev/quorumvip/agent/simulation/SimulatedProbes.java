@@ -23,6 +23,10 @@ record SimulatedProbes(AdministeredCluster cluster, SimulatedMachine machine) im
         });
     }
 
+    /** A machine without an agent counts as switched off, which is the slower case. */
+    @Override
+    public void ifRefuses(ClusterAddress member, Runnable then) {}
+
     @Override
     public void ifOwnAddressIsLost(Runnable then) {
         if (cluster.withoutAddress.contains(machine)) {

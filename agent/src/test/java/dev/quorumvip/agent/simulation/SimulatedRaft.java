@@ -280,7 +280,7 @@ final class SimulatedRaft {
         if (chance.strikes(3, Happening.LEADER_CHANGED_AS_IT_PROPOSED)) {
             time.afterNanos(chance.below(20_000_000), this::changeLeader);
         }
-        if (commands.stream().anyMatch(c -> !log.newest().level().covers(c.neededLevel()))) {
+        if (log.newest().missingLevel(commands).isPresent()) {
             time.after(chance.shortTime(), () -> fail(proposer, answer));
             return;
         }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -11,6 +12,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -39,7 +41,13 @@ class SimulatedRaftContractTest extends ReplicatedLogContract {
             for (int i = 0; i < 3; i++) {
                 members.put(new NodeId(i + 1), new RaftMember(address(i), 1));
             }
-            raft.append(List.of(new Command.Found(SingleHolderSimulation.CLUSTER, new NodeId(1), "n1", address(0))));
+            raft.append(List.of(new Command.Found(
+                    SingleHolderSimulation.CLUSTER,
+                    new NodeId(1),
+                    "n1",
+                    address(0),
+                    Optional.empty(),
+                    Optional.of(FeatureLevel.BASE))));
             raft.members(members);
             for (int i = 0; i < 3; i++) {
                 replicas.add(null);

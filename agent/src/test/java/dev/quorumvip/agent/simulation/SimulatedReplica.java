@@ -134,6 +134,6 @@ final class SimulatedReplica implements Consensus {
     }
 
     static NoQuorumException timeOut() {
-        return new NoQuorumException("nobody answered");
+        return new NoQuorumException("the request timed out while waiting for a leader that has a majority");
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,6 +69,9 @@ final class SingleHolderSimulation {
     /** In one storm of four two machines may have a VIP beside the others: one that is kept without a quorum hurts no other. */
     private final boolean kept;
 
+    /** One storm of three begins at the level of the previous release, as a cluster does after an upgrade. */
+    private final boolean upgraded;
+
     /** The setting of agents that start from now on. */
     boolean drainOnStop;
 
@@ -89,6 +94,7 @@ final class SingleHolderSimulation {
     SingleHolderSimulation(long seed, Sabotage sabotage, Function<RandomGenerator, StormPlan> plans) {
         this.sabotage = sabotage;
         kept = sabotage == Sabotage.NONE && seed % 4 == 0;
+        upgraded = seed % 3 == 0;
         chance = new Chance(seed);
         plan = plans.apply(chance.random());
         raft = new SimulatedRaft(new SimulatedLog(new BrokenRules(sabotage)), time, chance, this::tell);
@@ -153,9 +159,20 @@ final class SingleHolderSimulation {
         return machines;
     }
 
+    /** A storm spends some of its time at the lower level. */
+    Duration downgradeWindow() {
+        return Duration.ofSeconds(upgraded && !administered ? 20 : 1);
+    }
+
     void found() {
         SimulatedMachine founder = machines.getFirst();
-        raft.append(List.of(new Command.Found(CLUSTER, founder.node, "n1", founder.address)));
+        raft.append(List.of(new Command.Found(
+                CLUSTER,
+                founder.node,
+                "n1",
+                founder.address,
+                Optional.empty(),
+                Optional.of(upgraded ? FeatureLevel.BASE : FeatureLevel.NEWEST))));
         raft.members(new TreeMap<>(Map.of(founder.node, new RaftMember(founder.address, 1))));
         for (int i = 0; i < plan.vips(); i++) {
             raft.append(List.of(new Command.SetVip(VipWishes.name(i), wishes.first(i))));

@@ -173,7 +173,7 @@ final class StatusTrial {
     }
 
     private static boolean promises(View view, List<Integer> victims, CalmCluster cluster) {
-        Map<String, Set<Obstacle>> obstacles = view.vips().getFirst().obstaclesByNode(view.members());
+        Map<String, Set<Obstacle>> obstacles = view.vips().getFirst().obstaclesByNode();
         Set<String> doubted = new HashSet<>(obstacles.keySet());
         victims.forEach(victim -> doubted.add(cluster.name(victim)));
         Objects.requireNonNullElse(view.blockedPorts(), List.<BlockedPort>of())

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
@@ -31,13 +30,9 @@ class VoterChangesSimulationTest {
 
     private static final Mail INTACT = Optional::of;
 
-    /** Each agent takes the others for 0.2.0, which switches the rules for drained and stopping members off. */
-    private static Optional<Message.InCluster> olderRelease(Message.InCluster message) {
-        return Optional.of(
-                message instanceof Message.LevelReply reply
-                        ? new Message.LevelReply(
-                                reply.clusterId(), reply.epoch(), reply.told(), FeatureLevel.SECOND, reply.restarted())
-                        : message);
+    /** Nobody learns that an agent stops, so no vote is moved for it. */
+    private static Optional<Message.InCluster> unannounced(Message.InCluster message) {
+        return Optional.of(message).filter(any -> !(message instanceof Message.Stopping));
     }
 
     private enum Work {
@@ -149,16 +144,18 @@ class VoterChangesSimulationTest {
     @ParameterizedTest(name = "{1} of {0}")
     @CsvSource({"2, 1", "3, 2", "4, 3", "5, 3", "5, 4"})
     void drainedMachinesCanBeStopped(int machines, int drained) {
-        assertThat(servesAfterDrain(machines, drained, INTACT)).isTrue();
-        assertThat(servesAfterDrain(machines, drained, VoterChangesSimulationTest::olderRelease))
-                .as("without the rule")
-                .isFalse();
+        assertThat(servesWithout(machines, drained, true)).isTrue();
+        assertThat(servesWithout(machines, drained, false))
+                .as("without the drain, only the single vote of two machines moves")
+                .isEqualTo(machines == 2);
     }
 
-    private static boolean servesAfterDrain(int machines, int drained, Mail mail) {
-        CalmCluster cluster = formed(machines, mail);
-        int[] off = IntStream.range(0, drained).toArray();
-        IntStream.of(off).forEach(cluster::drain);
+    private static boolean servesWithout(int machines, int stopped, boolean drain) {
+        CalmCluster cluster = formed(machines, INTACT);
+        int[] off = IntStream.range(0, stopped).toArray();
+        if (drain) {
+            IntStream.of(off).forEach(cluster::drain);
+        }
         cluster.awaitRest();
         IntStream.of(off).forEach(cluster::stop);
         return cluster.comesToServeWithout(off);
@@ -239,9 +236,9 @@ class VoterChangesSimulationTest {
                     .as("machine %d", last)
                     .isTrue();
         }
-        assertThat(servesAfterStops(machines, machines - 1, apart, VoterChangesSimulationTest::olderRelease))
-                .as("without the rule")
-                .isFalse();
+        assertThat(servesAfterStops(machines, machines - 1, apart, VoterChangesSimulationTest::unannounced))
+                .as("unannounced, only the single vote of two machines moves")
+                .isEqualTo(machines == 2);
     }
 
     private static boolean servesAfterStops(int machines, int last, int apart, Mail mail) {

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.CheckFails;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.HealthReport;
@@ -25,5 +26,15 @@ class FailingChecksTest {
                 .containsExactly(
                         new CheckFails("port", List.of("db", "web"), Optional.of("connection refused"), true),
                         new CheckFails("app", List.of("web"), Optional.empty(), true));
+    }
+
+    @Test
+    void aFailingCheckWithAWeightOnlyLowersThePriority() {
+        CheckStatus check = new CheckStatus("cache", "tcp", "FAILING", Instant.EPOCH, "refused", Instant.EPOCH, 0, 3);
+        HealthReport report = new HealthReport(
+                List.of(new VipHealthStatus("web/cache", "FAILING", Instant.EPOCH, "", List.of(check))));
+        assertThat(FailingChecks.of(report))
+                .containsExactly(
+                        new MachineDiagnostic.CheckFails("cache", List.of("web"), Optional.of("refused"), false));
     }
 }

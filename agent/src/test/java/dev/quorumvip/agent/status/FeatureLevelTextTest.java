@@ -9,18 +9,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FeatureLevelTextTest {
-    private static final LaterField ADVERTISE = new LaterField("advertise", FeatureLevel.THIRD);
+    private static final LaterField ADVERTISE = new LaterField("advertise", FeatureLevel.SIXTH);
 
     @Test
     void blamesALeaderThatDoesNotKnowTheLevel() {
-        assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(2, 2, List.of(), null)))
-                .isEqualTo("'advertise' needs feature level 3, but the cluster is at level 2."
-                        + " The leader runs an older release. Upgrade the leader");
+        assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(5, 5, List.of(), null)))
+                .isEqualTo(
+                        "'advertise' needs feature level 6, but the cluster is at level 5."
+                                + " The leader runs an older release. Upgrade all members. Then run 'quorumvip finish-upgrade'");
     }
 
     @Test
     void announcesARiseThatTheLeaderKnowsOf() {
-        assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(2, 3, List.of(), 1_500L)))
-                .endsWith("All members support the new level, so the level rises in 2 s. Try again then");
+        assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(5, 6, List.of(), 86_399_000L)))
+                .contains("The level rises in 23 h 59 min")
+                .endsWith("run 'quorumvip finish-upgrade'");
     }
 }

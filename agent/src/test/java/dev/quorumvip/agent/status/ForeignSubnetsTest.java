@@ -51,7 +51,18 @@ class ForeignSubnetsTest {
 
     private List<Diagnostic> warnings(String... vip) {
         MemberStatus member = new MemberStatus(
-                2, "b", "192.0.2.2:8800", Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, false);
+                2,
+                "b",
+                "192.0.2.2:8800",
+                Role.VOTER,
+                Map.of(),
+                List.of(),
+                false,
+                SessionState.OPEN,
+                true,
+                false,
+                null,
+                null);
         return ForeignSubnets.of(
                 Map.of("web", List.of(vip).stream().map(VipAddress::parse).toList()), List.of(member), own);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
@@ -35,6 +36,35 @@ class DataDirectoryTest {
     }
 
     @Test
+    void bootNumbersRiseWhateverTheClockSays() {
+        long last = 0;
+        for (Instant now : List.of(NOW, NOW, Instant.MIN, Instant.MAX, Instant.MAX, NOW)) {
+            long boot = boot(1, now);
+            assertThat(boot).isGreaterThan(last);
+            last = boot;
+        }
+    }
+
+    @Test
+    void aRollbackRepeatsNoBootNumber() throws IOException {
+        boot(1, NOW);
+        Path counter = path.resolve("boot-counter");
+        byte[] snapshot = Files.readAllBytes(counter);
+        long forgotten = boot(2, NOW.plusSeconds(60));
+
+        Files.write(counter, snapshot);
+        assertThat(boot(3, NOW.plusSeconds(120))).as("peers accept it").isGreaterThan(forgotten);
+        Files.write(counter, snapshot);
+        assertThat(boot(4, NOW.plusSeconds(60))).as("with the clock set back").isNotEqualTo(forgotten);
+    }
+
+    private long boot(long seed, Instant now) {
+        try (DataDirectory directory = DataDirectory.open(path, new Random(seed), () -> now)) {
+            return directory.boot();
+        }
+    }
+
+    @Test
     void createsADirectoryForItsOwnerOnly() throws IOException {
         try (DataDirectory directory = open()) {
             assertThat(directory.path()).isEqualTo(path);
@@ -42,7 +72,7 @@ class DataDirectoryTest {
                     .isEqualTo("rwx------");
             assertThat(directory.identity().nodeId()).isBetween(1L, (1L << 53) - 1);
             assertThat(directory.identity().createdAt()).isEqualTo(NOW);
-            assertThat(directory.boot()).isEqualTo(1);
+            assertThat(directory.boot()).isPositive();
             assertThat(directory.membership().value()).isEmpty();
             assertThat(directory.sessionSequence().last()).isZero();
             assertThat(directory.voterPromises().value()).contains(VoterPromises.NONE);
@@ -74,7 +104,7 @@ class DataDirectoryTest {
 
         try (DataDirectory directory = DataDirectory.open(path, new Random(), () -> NOW.plusSeconds(9))) {
             assertThat(directory.identity()).isEqualTo(new StoredIdentity(nodeId, NOW));
-            assertThat(directory.boot()).isEqualTo(2);
+            assertThat(directory.boot()).isPositive();
             assertThat(directory.membership().value()).contains(membership);
             assertThat(directory.voterPromises().value()).contains(promises);
             assertThat(directory.foundingPromise().value()).contains(founding);
@@ -97,7 +127,7 @@ class DataDirectoryTest {
 
         try (DataDirectory directory = DataDirectory.open(path, new Random(2), InstantSource.system())) {
             assertThat(directory.identity().nodeId()).isNotEqualTo(before);
-            assertThat(directory.boot()).isEqualTo(1);
+            assertThat(directory.boot()).isPositive();
         }
     }
 
@@ -177,7 +207,7 @@ class DataDirectoryTest {
 
             try (DataDirectory directory = open()) {
                 assertThat(directory.identity()).isEqualTo(identity);
-                assertThat(directory.boot()).isEqualTo(1);
+                assertThat(directory.boot()).isPositive();
                 assertThat(path.resolve(name + ".tmp")).doesNotExist();
             }
         }
@@ -209,7 +239,7 @@ class DataDirectoryTest {
         }
         assertThat(DataDirectory.holder(path)).isEmpty();
         try (DataDirectory directory = open()) {
-            assertThat(directory.boot()).isEqualTo(2);
+            assertThat(directory.boot()).isPositive();
         }
     }
 
@@ -259,7 +289,7 @@ class DataDirectoryTest {
             tiny.makeRoom();
             try (DataDirectory directory = open(mounted.resolve("old"))) {
                 assertThat(directory.identity().nodeId()).isEqualTo(nodeId);
-                assertThat(directory.boot()).isEqualTo(2);
+                assertThat(directory.boot()).isPositive();
             }
         }
     }

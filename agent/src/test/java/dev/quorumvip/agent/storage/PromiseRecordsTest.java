@@ -3,6 +3,7 @@ package dev.quorumvip.agent.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;

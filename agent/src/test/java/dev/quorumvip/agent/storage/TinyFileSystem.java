@@ -41,7 +41,7 @@ public final class TinyFileSystem implements AutoCloseable {
 
     /** Fills the file system completely. */
     public void fill() throws IOException {
-        try (var out = Files.newOutputStream(filler(), StandardOpenOption.CREATE)) {
+        try (var out = Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] page = new byte[4096];
             while (true) {
                 out.write(page);

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Turns off the agent's log for a test class that would write thousands of lines. */
 public final class NoLogging implements BeforeAllCallback, AfterAllCallback {
     private static final List<Logger> LOGGERS = List.of(
-            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
+            (Logger) LoggerFactory.getLogger("dev.quorumvip"), (Logger) LoggerFactory.getLogger("io.micrometer"));
 
     @Override
     public void beforeAll(ExtensionContext context) {

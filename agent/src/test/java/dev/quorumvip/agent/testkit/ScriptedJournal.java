@@ -1,20 +1,20 @@
 package dev.quorumvip.agent.testkit;
 
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.quorum.lifecycle.Journal;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.proof.DiskRehearsal;
-import dev.quorumvip.agent.serving.HeldVip;
-import dev.quorumvip.agent.serving.local.Journal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** A disk that is done when the test says so. Belongs to the loop. */
 public final class ScriptedJournal implements Journal {
@@ -75,7 +75,7 @@ public final class ScriptedJournal implements Journal {
     }
 
     @Override
-    public void bound(Collection<HeldVip> held) {}
+    public void bound(Supplier<BoundRecord> addresses) {}
 
     @Override
     public void rehearse(Consumer<DiskRehearsal.Result> then) {

@@ -11,8 +11,10 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,11 +28,12 @@ final class FootprintRun {
     private static final Duration REST = Duration.ofMillis(1500);
 
     /**
-     * After a start, the agent warms up and takes a snapshot. After a death, the VIPs move, and the leader retries the dead agent
+     * After a start, the agent compiles code and takes a snapshot. After a death, the VIPs move, and the leader retries the dead agent
      * at short intervals for five seconds.
      */
     private static final Duration SETTLED = Duration.ofSeconds(6);
 
+    private static final Duration FIRST = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(2);
 
     private final Duration warm;
@@ -41,7 +44,12 @@ final class FootprintRun {
 
     /** A variant's cluster, and the times of its commands so far. */
     private record Subject(
-            Variant variant, Path directory, Cluster cluster, List<Double> statusMillis, List<Double> versionMillis) {
+            Variant variant,
+            Path directory,
+            Cluster cluster,
+            long beganNanos,
+            List<Double> statusMillis,
+            List<Double> versionMillis) {
         List<Long> pids() {
             return cluster.nodes().stream()
                     .map(node -> cluster.agent(node).pid())
@@ -71,18 +79,24 @@ final class FootprintRun {
         Variant variant = remaining.getFirst();
         Path own = directory.resolve(variant.word());
         out.println(variant.label() + ": starting three agents");
+        long began = System.nanoTime();
         try (TestNetwork network = TestNetwork.create(3);
                 Cluster cluster = QuorumVipContender.BALANCED.serving(
                         network, own, variant.launcher(), variant.javaOptions() + " " + Stops.javaOption(own))) {
             List<Subject> more = new ArrayList<>(started);
-            more.add(new Subject(variant, own, cluster, new ArrayList<>(), new ArrayList<>()));
+            more.add(new Subject(variant, own, cluster, began, new ArrayList<>(), new ArrayList<>()));
             return measure(more, remaining.subList(1, remaining.size()), directory);
         }
     }
 
     private List<Footprint> measure(List<Subject> subjects) throws IOException, InterruptedException {
         out.println("idle for " + warm.plus(idle).toSeconds() + " s");
-        Thread.sleep(warm);
+        long warmNanos = System.nanoTime() + warm.toNanos();
+        IdentityHashMap<Subject, List<Double>> first = new IdentityHashMap<>();
+        for (Subject subject : subjects) {
+            first.put(subject, warm.compareTo(FIRST) < 0 ? List.of() : firstSeconds(subject));
+        }
+        TimeUnit.NANOSECONDS.sleep(warmNanos - System.nanoTime());
         List<Long> pids =
                 subjects.stream().flatMap(each -> each.pids().stream()).toList();
         Map<Long, Double> percent = processorPercent(pids);
@@ -103,12 +117,20 @@ final class FootprintRun {
                     agents.stream().map(resident::get).toList(),
                     agents.stream().map(percent::get).toList(),
                     starts == 0 ? List.of() : besideADeadOne(subject),
+                    first.getOrDefault(subject, List.of()),
                     starts(subject.cluster()),
                     subject.statusMillis(),
                     subject.versionMillis(),
                     Stops.in(subject.directory())));
         }
         return measured;
+    }
+
+    private static List<Double> firstSeconds(Subject subject) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(subject.beganNanos() + FIRST.toNanos() - System.nanoTime());
+        return subject.pids().stream()
+                .map(pid -> ProcessCost.processorTime(pid).toMillis() / 1e3)
+                .toList();
     }
 
     /** Of each of these processes while nothing happens. */

@@ -7,8 +7,8 @@ import java.util.Locale;
 /** The results as a table in Markdown. */
 final class FootprintTable {
     private static final String HEAD = """
-            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | start to ready ms, median (max) | `status` ms, median (max) | `--version` ms, median (max) | JVM stops ms, p99 (max) |
-            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | CPU in the first 30 s, s, median (max) | start to ready ms, median (max) | `status` ms, median (max) | `--version` ms, median (max) | JVM stops ms, p99 (max) |
+            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
             """;
 
     private final List<Footprint> measured;
@@ -31,6 +31,8 @@ final class FootprintTable {
                     .append(medianAndMax("%.2f", footprint.processorPercent()))
                     .append(" | ")
                     .append(medianAndMax("%.1f", footprint.besideDeadPercent()))
+                    .append(" | ")
+                    .append(medianAndMax("%.1f", footprint.firstSeconds()))
                     .append(" | ")
                     .append(medianAndMax("%.0f", footprint.startMillis()))
                     .append(" | ")

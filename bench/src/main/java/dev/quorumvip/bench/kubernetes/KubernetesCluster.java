@@ -74,7 +74,7 @@ final class KubernetesCluster implements Standing, Companion {
         for (Node node : cluster.nodes()) {
             StartOptions options = cluster.optionsAlone(node)
                     .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
-                    .with("--await-founding", "true")
+                    .with("--await-founding", "true", "--http-access", "anyone")
                     .with("--failover-profile", contender.timing().profile());
             cluster.start(node, options);
             kubernetes.register(node);

@@ -35,6 +35,7 @@ class FootprintTest {
                         List.of(110.0, 112.0, 118.0),
                         List.of(1.0, 2.0, 1.5),
                         List.of(2.0, 3.0),
+                        List.of(2.2),
                         List.of(600.0, 500.0),
                         List.of(300.0),
                         List.of(100.0),
@@ -46,13 +47,14 @@ class FootprintTest {
                         List.of(4.0),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of(400.0),
                         List.of(200.0),
                         List.of())));
         assertThat(table.toString())
                 .contains(
-                        "| as shipped | 49 (51) | 112 (118) | 1.50 (2.00) | 2.5 (3.0) | 550 (600) | 300 (300) | 100 (100) | 1.3 (1.3) |")
-                .contains("| ZGC | 90 (90) | 200 (200) | 4.00 (4.00) | - | - | 400 (400) | 200 (200) | none |");
+                        "| as shipped | 49 (51) | 112 (118) | 1.50 (2.00) | 2.5 (3.0) | 2.2 (2.2) | 550 (600) | 300 (300) | 100 (100) | 1.3 (1.3) |")
+                .contains("| ZGC | 90 (90) | 200 (200) | 4.00 (4.00) | - | - | - | 400 (400) | 200 (200) | none |");
     }
 
     @Test

@@ -79,7 +79,12 @@ public final class Cluster implements Services, AutoCloseable {
      * @param name of its directory under {@code target/e2e}
      */
     public static Cluster withLongLease(TestNetwork network, String name) throws IOException {
-        Cluster cluster = on(network, Path.of("target", "e2e", name).toAbsolutePath());
+        return withLongLease(network, Path.of("target", "e2e", name).toAbsolutePath());
+    }
+
+    /** The same in any directory. */
+    public static Cluster withLongLease(TestNetwork network, Path directory) throws IOException {
+        Cluster cluster = on(network, directory);
         cluster.common = new String[] {"--failover-profile", "conservative"};
         return cluster;
     }

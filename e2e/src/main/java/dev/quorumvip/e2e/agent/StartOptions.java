@@ -51,6 +51,10 @@ public record StartOptions(SortedMap<String, String> settings, List<String> more
         return set("--bind-cluster", bindCluster);
     }
 
+    public StartOptions named(String nodeName) {
+        return set("--node-name", nodeName);
+    }
+
     public StartOptions storedIn(Path dataDir) {
         return set("--data-dir", dataDir.toString());
     }

@@ -60,7 +60,7 @@ final class Performance {
                             " ", cluster.optionsAlone(node).foundedBy(nodes).arguments()));
         }
         did("start the agents on " + nodes);
-        cluster.found(nodes, "--http-access", "admins");
+        cluster.found(nodes);
         if (!cluster.awaitFounded(FORMED)) {
             troubles.add("the agents formed no cluster within " + FORMED);
             return false;

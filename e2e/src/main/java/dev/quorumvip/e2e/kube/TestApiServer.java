@@ -374,6 +374,17 @@ public final class TestApiServer implements AutoCloseable {
         return "10.244." + node.number() + ".0/24";
     }
 
+    /** Sets a Node's condition Ready: to Unknown, as the node controller does if the kubelet is silent, or back to True. */
+    public void setReachable(Node node, boolean reachable) {
+        client.nodes()
+                .withName(node.name())
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"%s\"}]}}"
+                                .formatted(reachable ? "True" : "Unknown"));
+    }
+
     /** The node is gone for good, and its Pod with it. */
     public void remove(Node node) {
         client.nodes().withName(node.name()).delete();

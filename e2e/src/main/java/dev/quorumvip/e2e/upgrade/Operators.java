@@ -43,6 +43,7 @@ final class Operators {
                     node,
                     cluster.optionsAlone(node)
                             .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
+                            .with("--http-access", "anyone")
                             .with("--await-founding", "true", "--failover-profile", "conservative"));
             kubernetes.register(node);
             try (OperatorReplica operator = kubernetes.operatorOf(operators.home(), "operator")) {

@@ -1,7 +1,6 @@
 package dev.quorumvip.e2e.upgrade;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
-import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.agent.StartOptions;
@@ -13,16 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -39,9 +34,6 @@ final class Replacement {
 
     /** An agent that has just started is compiled for some seconds, and four machines share these processors. */
     private static final Duration CALM = Duration.ofSeconds(15);
-
-    /** A spare that only has to catch up is ready by then. */
-    private static final Duration CATCHING_UP = Duration.ofSeconds(10);
 
     private static final int MOST_MOVES = 2;
     private static final Duration READY = Cluster.PATIENCE;
@@ -72,14 +64,11 @@ final class Replacement {
     private final String profile;
     private final boolean strict;
     private final Security security;
-    private final Supervisor supervisor;
     private final Watch watch;
     private final Report report;
 
-    /** The nodes that should run an agent, each with its release. */
-    private final Map<Node, Release> started = new TreeMap<>(Comparator.comparing(Node::name));
-
-    private final Map<Node, Instant> staleSince = new HashMap<>();
+    /** The nodes that should run an agent. */
+    private final Set<Node> started = new TreeSet<>(Comparator.comparing(Node::name));
 
     /** @param strict whether it counts how often a virtual IP moved, and how long it was away */
     Replacement(Cluster cluster, String profile, boolean strict, Security security, Watch watch, Report report) {
@@ -87,7 +76,6 @@ final class Replacement {
         this.profile = profile;
         this.strict = strict;
         this.security = security;
-        this.supervisor = new Supervisor(cluster, report);
         this.watch = watch;
         this.report = report;
     }
@@ -127,7 +115,7 @@ final class Replacement {
      *
      * @param whileDown told when the last one has stopped, and is not replaced yet
      */
-    void all(Release next, First kind, Consumer<Node> whileDown, String... more) throws InterruptedException {
+    void all(Release next, First kind, Consumer<Node> whileDown) throws InterruptedException {
         awaitSettled();
         List<Node> order = order(kind);
         List<Stretch> stretches = new ArrayList<>();
@@ -139,47 +127,17 @@ final class Replacement {
             if (node.equals(order.getLast())) {
                 whileDown.accept(node);
             }
-            stretches.add(timed(node + " started", () -> start(node, next, more)));
+            stretches.add(timed(node + " started", () -> start(node, next)));
         }
         stretches.add(timed("all was over", this::awaitSettled));
         judge("%s, %s first (%s)".formatted(next, kind.words, order), stretches, MOST_MOVES);
     }
 
-    /** Stops all agents, one of them by SIGKILL, and starts {@code next} on their data directories. */
-    void allAtOnce(Release next) throws InterruptedException {
-        awaitSettled();
-        Instant from = Instant.now();
-        List<Node> nodes = cluster.running();
-        cluster.kill(nodes.getFirst());
-        nodes.stream().skip(1).forEach(cluster::terminate);
-        nodes.forEach(node -> cluster.awaitEnd(node, READY));
-        nodes.forEach(node -> start(node, next, cluster.optionsAlone(node)));
-        awaitReady();
-        awaitSettled();
-        judge(
-                next + ", all at once",
-                List.of(new Stretch("all were stopped", from, Instant.now(), 1)),
-                Integer.MAX_VALUE);
-    }
-
-    /** How often an agent exited by a known bug of its release, and was restarted. */
-    int restarts() {
-        return supervisor.restarts();
-    }
-
-    /** Waits for the condition, and meanwhile supervises the agents. */
-    boolean await(Duration limit, BooleanSupplier condition) {
-        return Cluster.await(limit, () -> {
-            started.forEach(supervisor::check);
-            return condition.getAsBoolean();
-        });
-    }
-
     private void stop(Node node) {
-        Release release = Objects.requireNonNull(started.remove(node));
+        started.remove(node);
         cluster.terminate(node);
         OptionalInt code = cluster.awaitEnd(node, READY);
-        if (code.orElse(-1) != 0 && !supervisor.exitedByKnownBug(node, release)) {
+        if (code.orElse(-1) != 0) {
             report.trouble("the agent on " + node + " was to stop, and ended with " + code);
         }
     }
@@ -206,7 +164,7 @@ final class Replacement {
             List<Node> holders =
                     three.stream().filter(node -> !node.equals(leader)).toList();
             moveAll(holders);
-            boolean so = await(
+            boolean so = Cluster.await(
                     READY,
                     () -> cluster.leader().equals(Optional.of(leader))
                             && Set.copyOf(watch.holders()).equals(Set.copyOf(holders)));
@@ -236,7 +194,7 @@ final class Replacement {
     /** Asks until the change is accepted. An agent that has just started may time out, or have no session yet. */
     void change(Node asked, String method, String path, String body) {
         AtomicReference<HttpReply> last = new AtomicReference<>();
-        boolean accepted = await(READY, () -> {
+        boolean accepted = Cluster.await(READY, () -> {
             HttpReply reply = cluster.rest(asked).request(method, path, body);
             last.set(reply);
             return reply.status() == 202;
@@ -274,14 +232,13 @@ final class Replacement {
         awaitSettled();
     }
 
-    private void start(Node node, Release next, String... more) {
-        start(node, next, cluster.optionsAlone(node).with(more));
+    private void start(Node node, Release next) {
+        start(node, next, cluster.optionsAlone(node));
         awaitReady();
     }
 
     AgentProcess start(Node node, Release release, StartOptions options) {
-        started.put(node, release);
-        staleSince.remove(node);
+        started.add(node);
         cluster.install(node, release.launcher());
         return cluster.start(
                 node,
@@ -291,56 +248,28 @@ final class Replacement {
 
     /** Until each agent has been ready. On a busy machine leases expire, and all four are seldom ready at once. */
     private void awaitReady() {
-        Map<Node, Release> missing = new HashMap<>(started);
-        boolean all = await(READY, () -> {
-            missing.entrySet().removeIf(each -> isReady(each.getKey(), each.getValue()));
+        List<Node> missing = new ArrayList<>(started);
+        boolean all = Cluster.await(READY, () -> {
+            missing.removeIf(node -> cluster.rest(node).ready());
             return missing.isEmpty();
         });
         if (!all) {
-            report.trouble(missing.keySet() + " did not get ready within " + READY + ":\n" + cluster.condition());
+            report.trouble(missing + " did not get ready within " + READY + ":\n" + cluster.condition());
         }
-    }
-
-    private boolean isReady(Node node, Release release) {
-        AgentRest agent = cluster.rest(node);
-        boolean ready = agent.ready();
-        if (ready || !release.isFirst() || !isSpareWithStaleLog(agent)) {
-            staleSince.remove(node);
-            return ready;
-        }
-        Instant since = staleSince.computeIfAbsent(node, unused -> Instant.now());
-        boolean lasts = since.plus(CATCHING_UP).isBefore(Instant.now());
-        if (lasts) {
-            report.say("SKIPPED: the readiness of %s, a spare with a stale log (docs/machines/UPGRADE.md)", node);
-        }
-        return lasts;
-    }
-
-    /**
-     * A bug of 0.1.0. If a leader ends while it makes a spare a voter, the spare keeps a log that nobody continues,
-     * and never becomes ready again. It still has its lease and can hold VIPs. This happens when a voter needs over
-     * ten seconds to restart, as on a busy machine.
-     */
-    private static boolean isSpareWithStaleLog(AgentRest agent) {
-        Set<Long> voters = agent.voters();
-        return !voters.isEmpty()
-                && !voters.contains(agent.id())
-                && agent.metric("quorumvip_lease_valid", "") == 1
-                && agent.get("/readyz").body().contains("[\"no majority of the voters answers this node\"]");
     }
 
     /** Three vote: until then the death of one may leave no majority. */
     private boolean threeVote() {
-        return started.keySet().stream()
+        return started.stream()
                 .map(cluster::rest)
                 .allMatch(rest -> rest.voters().size() == 3 && rest.metric("quorumvip_voters_settling", "") == 0);
     }
 
     private void awaitSettled() {
-        if (!await(READY, this::threeVote)) {
+        if (!Cluster.await(READY, this::threeVote)) {
             report.trouble("not three members voted within " + READY);
         }
-        if (!await(READY, watch::allSteady)) {
+        if (!Cluster.await(READY, watch::allSteady)) {
             report.trouble("not all virtual IPs answered steadily within " + READY);
         }
     }
@@ -381,8 +310,7 @@ final class Replacement {
                 }
             }
         }
-        started.forEach(supervisor::check);
-        started.keySet().stream()
+        started.stream()
                 .filter(node -> !cluster.runs(node))
                 .forEach(node -> report.trouble("the agent on " + node + " ended by itself; see " + cluster.log(node)));
     }

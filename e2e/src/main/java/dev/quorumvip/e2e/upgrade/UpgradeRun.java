@@ -6,6 +6,7 @@ import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.upgrade.Replacement.First;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +25,6 @@ final class UpgradeRun {
     static final Map<String, String> VIPS = Map.of("web", "10.77.0.50", "db", "10.77.0.60", "mail", "10.77.0.61");
 
     private static final Duration READY = Cluster.PATIENCE;
-
-    /** Only the last time: until then one goes back. */
-    private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(3);
-
-    private static final String[] RISES_SOON = {"--downgrade-window", DOWNGRADE_WINDOW.toSeconds() + "s"};
 
     private final Cluster cluster;
     private final Replacement replacement;
@@ -56,46 +52,30 @@ final class UpgradeRun {
 
     void run() throws InterruptedException {
         found();
-        int formerLevel = level(first()).path("newest").asInt(1);
+        int formerLevel = level(first()).path("newest").asInt();
         expect(
-                replacement.await(READY, () -> level(first()).path("level").asInt(1) == formerLevel),
+                Cluster.await(READY, () -> level(first()).path("level").asInt() == formerLevel),
                 "the cluster did not reach feature level " + formerLevel + ": " + level(first()));
         replacement.mixed(present, former);
         addSpare();
         SortedMap<String, JsonNode> wanted = configuration();
         try (WriteLoad load = new WriteLoad(cluster)) {
             replacement.all(present, First.HOLDER);
-            speak(CommandLines.of(former), present);
-            speak(CommandLines.of(former, present), present);
+            speak(former, present);
             replacement.all(former, First.LEADER);
-            speak(CommandLines.of(present), former);
+            speak(present, former);
             replacement.allInTrouble(present, First.VOTER);
             replacement.all(former, First.SPARE);
-            replacement.all(present, First.HOLDER, down -> expectKeptDownBy(down, formerLevel), RISES_SOON);
+            replacement.all(present, First.HOLDER, down -> expectKeptDownBy(down, formerLevel));
             report.say("%d changes were taken meanwhile", load.taken());
         }
-        awaitRisen();
+        finishUpgrade(formerLevel);
         expectSame(wanted, configuration());
         expectToldThatItIsTooOld(spare());
-        reportRestarts();
-    }
-
-    /** This release opens the data directories that the former one left, with no agent of that release running. */
-    void openData() throws InterruptedException {
-        found();
-        SortedMap<String, JsonNode> wanted = configuration();
-        replacement.allAtOnce(present);
-        expectSame(wanted, configuration());
-        put("/v1/vips/later", "{\"address\":\"10.77.0.71/24\"}");
-        reportRestarts();
-    }
-
-    private void reportRestarts() {
-        report.say("agents of %s were restarted %d times after known bugs", former, replacement.restarts());
     }
 
     private boolean awaitReady(List<Node> nodes) {
-        return replacement.await(
+        return Cluster.await(
                 READY, () -> nodes.stream().allMatch(node -> cluster.rest(node).ready()));
     }
 
@@ -115,7 +95,7 @@ final class UpgradeRun {
                 {"addresses":["10.77.0.50/24","10.77.0.54/24"],"priorities":{"n2":101},
                  "healthChecks":[{"name":"agent",%s}]}""".formatted(check));
         put("/v1/vips/db", "{\"address\":\"10.77.0.60/24\",\"owner\":\"somebody\",\"ownerGeneration\":3}");
-        put("/v1/vips/mail", "{\"address\":\"10.77.0.61/24\",\"lockDelay\":\"2s\"}");
+        put("/v1/vips/mail", "{\"address\":\"10.77.0.61/24\",\"lockDelay\":\"2s\",\"ports\":[\"25/TCP\"]}");
         awaitShown(VIPS.keySet().stream().map(UpgradeRun::vipKey).toList());
         report.say("founded by %s, with %s", former, VIPS.keySet());
     }
@@ -130,7 +110,7 @@ final class UpgradeRun {
     /** Status 202 means that a change is committed. The agent that took it may show it only later. */
     private void awaitShown(List<String> keys) {
         expect(
-                replacement.await(READY, () -> configuration().keySet().containsAll(keys)),
+                Cluster.await(READY, () -> configuration().keySet().containsAll(keys)),
                 "the agent does not show all of " + keys);
     }
 
@@ -186,31 +166,33 @@ final class UpgradeRun {
         report.say("all virtual IPs and members are what they were");
     }
 
-    private void speak(CommandLines mine, Release theirs) {
-        List<String> troubles = mine.tryAll(voter(), security.ofClients());
-        troubles.forEach(trouble -> report.trouble(mine.name() + ", with agents of " + theirs + ": " + trouble));
+    private void speak(Release commands, Release agents) {
+        String pair = "the command line of " + commands + " with agents of " + agents;
+        List<String> troubles = CommandLines.tryAll(commands, voter(), security.ofClients());
+        troubles.forEach(trouble -> report.trouble(pair + ": " + trouble));
         if (troubles.isEmpty()) {
-            report.say("%s speaks with agents of %s", mine.name(), theirs);
+            report.say("%s works", pair);
         }
     }
 
-    /** All others could read the next one, for longer than the window. */
+    /** All others run this release. The member that is down might come back with the former one. */
     private void expectKeptDownBy(Node down, int formerLevel) {
         Node asked = cluster.running().getFirst();
         boolean told = Cluster.await(READY, () -> keptDownBy(asked).equals(List.of(down.name() + " SILENT")));
-        boolean risen = Cluster.await(
-                DOWNGRADE_WINDOW.plusSeconds(1),
-                () -> level(asked).path("level").asInt() > formerLevel);
-        String status = cluster.cli(
-                        asked,
-                        Stream.concat(Stream.of("status"), security.ofClients().stream())
-                                .toArray(String[]::new))
-                .output();
+        Programs.Outcome finish = cli(asked, "finish-upgrade");
+        boolean refused = !finish.succeeded() && finish.output().contains(down.name());
+        String status = cli(asked, "status").output();
         expect(
-                told && !risen && status.contains("kept from"),
+                told && refused && level(asked).path("level").asInt() == formerLevel && status.contains("kept from"),
                 down + " is down and does not keep the feature level down, or is not named: " + level(asked) + "\n"
-                        + status);
+                        + finish.output() + status);
         report.say("%s is down, and keeps the feature level down: %s", down, level(asked));
+    }
+
+    private Programs.Outcome cli(Node node, String command) {
+        return cluster.cli(
+                node,
+                Stream.concat(Stream.of(command), security.ofClients().stream()).toArray(String[]::new));
     }
 
     private List<String> keptDownBy(Node asked) {
@@ -222,7 +204,15 @@ final class UpgradeRun {
                 .toList();
     }
 
-    private void awaitRisen() {
+    /** The agents have the default downgrade window, so only the command raises the level. */
+    private void finishUpgrade(int formerLevel) {
+        boolean allUpgraded =
+                Cluster.await(READY, () -> level(first()).path("risesInMillis").isNumber());
+        expect(
+                allUpgraded && level(first()).path("level").asInt() == formerLevel,
+                "the downgrade window is not open: " + level(first()));
+        Programs.Outcome finish = cli(first(), "finish-upgrade");
+        expect(finish.succeeded(), "finish-upgrade failed: " + finish.output());
         boolean risen = Cluster.await(READY, () -> cluster.rest(first()).hasNewestFeatureLevel());
         expect(risen, "the feature level has not risen: " + level(first()));
         report.say("the feature level has risen: %s", level(first()));

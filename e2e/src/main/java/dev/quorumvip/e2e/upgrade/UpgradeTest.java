@@ -35,9 +35,6 @@ public final class UpgradeTest implements Callable<Integer> {
     @Option(names = "--tls", description = "with mutual TLS")
     private boolean tls;
 
-    @Option(names = "--data-only", description = "only start this release on the former one's data directories")
-    private boolean dataOnly;
-
     @Option(names = "--profile", description = "fast, balanced or conservative; default: ${DEFAULT-VALUE}")
     private String profile = "balanced";
 
@@ -64,16 +61,9 @@ public final class UpgradeTest implements Callable<Integer> {
                 Cluster cluster = Cluster.on(network, place);
                 Watch watch = new Watch(network, UpgradeRun.VIPS)) {
             Security security = tls ? Security.withTls(cluster) : Security.SECRET_ONLY;
-            UpgradeRun run = new UpgradeRun(cluster, profile, strict, security, watch, before, now, report);
-            if (dataOnly) {
-                run.openData();
-            } else {
-                run.run();
-            }
+            new UpgradeRun(cluster, profile, strict, security, watch, before, now, report).run();
         }
-        if (!dataOnly) {
-            tryOperators(before, now, place, report);
-        }
+        tryOperators(before, now, place, report);
         if (report.passed() && directory == null) {
             Cluster.deleteTree(place);
         }

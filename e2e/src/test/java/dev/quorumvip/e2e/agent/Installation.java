@@ -13,7 +13,7 @@ public final class Installation implements AutoCloseable {
     private static final String NOBODY = "65534";
 
     private static final String PROGRAM =
-            "bin/quorumvip bin/lib/find-java.sh packaging/*.jvm agent/target/agent-*.jar agent/target/lib";
+            "bin/quorumvip bin/lib/find-java.sh packaging/*.jvm cli/target/cli-*.jar cli/target/lib";
 
     private final Path directory;
 

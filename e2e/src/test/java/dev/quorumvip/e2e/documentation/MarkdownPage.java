@@ -34,8 +34,8 @@ public record MarkdownPage(Path path, String text) {
     /** All pages of a checkout that are for readers. */
     static List<MarkdownPage> all(Path checkout) throws IOException {
         List<MarkdownPage> pages = new ArrayList<>();
-        for (String root :
-                List.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs", "charts/quorum-vip/README.md")) {
+        for (String root : List.of(
+                "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "docs", "model", "charts/quorum-vip/README.md")) {
             try (Stream<Path> files = Files.walk(checkout.resolve(root))) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".md"))
                         .sorted()

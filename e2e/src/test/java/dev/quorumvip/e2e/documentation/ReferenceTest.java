@@ -3,11 +3,11 @@ package dev.quorumvip.e2e.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.app.config.ConfigKey;
-import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.cli.QuorumVip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,8 +72,10 @@ class ReferenceTest {
 
     @Test
     void everyListedMetricExists() throws IOException {
-        String sources =
-                (JavaSources.under(AGENT) + JavaSources.under(Path.of("../operator/src/main"))).replace('.', '_');
+        String sources = (JavaSources.under(AGENT)
+                        + JavaSources.under(Path.of("../elect/src/main"))
+                        + JavaSources.under(Path.of("../operator/src/main")))
+                .replace('.', '_');
         String pages =
                 section("machines/MONITORING.md", "metrics") + section("machines/ELECTION.md", "log-and-metrics");
         assertThat(find("`(quorumvip_[a-z_]+?)(?:_seconds|_total)?[`{]", pages))

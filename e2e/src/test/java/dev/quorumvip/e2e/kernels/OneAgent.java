@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -29,7 +30,6 @@ class OneAgent {
         try (Cluster cluster = Cluster.on(network, directory)) {
             Node node = network.nodes().getFirst();
             AgentRest rest = cluster.rest(node);
-            cluster.javaOptions("-Dquorumvip.warm-up=off");
             cluster.start(node, cluster.optionsAlone(node).with("--kernel-fence", "required"));
             cluster.awaitTrue("the agent is ready", rest::ready);
             assertThat(rest.metric("quorumvip_fence_layer_armed", "layer=\"nftables\""))
@@ -44,6 +44,15 @@ class OneAgent {
             assertThat(cluster.agent(node).output())
                     .as("the agent finds its tables as it wrote them")
                     .doesNotContain("NftFence", "FenceWatch");
+
+            Programs.run(node.namespace().inside(List.of("nft", "flush", "ruleset")));
+            cluster.awaitTrue(
+                    "the tables are back", () -> cluster.agent(node).output().contains("recreated the table"));
+            node.namespace().ip("link", "set", "lo", "arp", "off");
+            Thread.sleep(MANY_LEASES);
+            cluster.awaitTrue(
+                    "both VIPs answer without ARP on lo",
+                    () -> answering(network).equals(VIPS));
 
             // The addresses stay for ever, so only nftables can silence them.
             cluster.agent(node).pause();

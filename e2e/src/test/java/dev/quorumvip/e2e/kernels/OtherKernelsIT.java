@@ -27,14 +27,15 @@ class OtherKernelsIT {
     private static final List<String> TESTS = List.of(
             "dev.quorumvip.agent.linux.nftables.NftFenceKernelTest",
             "dev.quorumvip.agent.linux.nftables.FenceWatchTest",
+            "dev.quorumvip.agent.linux.nftables.FlushKernelTest",
             "dev.quorumvip.agent.linux.nftables.TrackedConnectionsTest",
             "dev.quorumvip.agent.app.node.FenceSetupTest",
             OneAgent.class.getName());
 
     @ParameterizedTest
-    @CsvSource({"trixie, 6.12", "bookworm, 6.1", "bullseye, 5.10"})
+    @CsvSource({"trixie, 6.12, true", "bookworm, 6.1, true", "bullseye, 5.10, false"})
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
-    void theFenceWorks(String suite, String version) throws IOException {
+    void theFenceWorks(String suite, String version, boolean hasOwnedTables) throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "skipped: the emulated machine runs amd64 programs");
         Programs.Outcome fetched = Programs.attempt(List.of(script("debian-kernel"), suite), TO_FETCH);
         assumeTrue(fetched.succeeded(), () -> "skipped: cannot fetch Linux " + version + ": " + fetched.output());
@@ -56,6 +57,9 @@ class OtherKernelsIT {
                 CHECKOUT.resolve("agent/target/test-classes") + ":" + System.getProperty("java.class.path"),
                 Guest.class.getName()));
         command.addAll(TESTS);
+        if (!hasOwnedTables) {
+            command.add("!owned-tables");
+        }
         Programs.Outcome guest = Programs.attempt(command, TO_RUN.plusMinutes(1));
 
         Path consoles = Files.createDirectories(Path.of("target", "e2e", "kernels"));

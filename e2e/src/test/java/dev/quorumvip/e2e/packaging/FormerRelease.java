@@ -34,11 +34,6 @@ public record FormerRelease(String version) {
         return attempt("is_in_repository \"$1\"", version).succeeded();
     }
 
-    /** Its {@code bin/quorumvip}. The first call on a machine builds the release. */
-    public Path launcher() {
-        return Path.of(lastLine("build_release \"$1\"; echo \"$former/bin/quorumvip\""));
-    }
-
     /** The directory with the .deb file that its own {@code bin/package} writes. */
     Path packages() {
         return Path.of(lastLine("build_release_package \"$1\"; echo \"$former/dist\""));

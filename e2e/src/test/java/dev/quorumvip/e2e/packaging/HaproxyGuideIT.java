@@ -21,13 +21,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of docs/getting-started/HAPROXY.md on three machines with systemd and the shipped package. Only the subnet,
- * the token and the lease differ from the page. The first line of each block names its machines.
+ * Runs the commands of the guides in docs/getting-started on three machines with systemd and the shipped package. Only the subnet,
+ * the secret and the lease differ from the page. The first line of each block names its machines.
  */
 @Tag("thorough")
 @Tag("long")
@@ -41,13 +42,14 @@ class HaproxyGuideIT {
     private final Map<String, Machine> machines = new HashMap<>();
     private String token = "";
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"HAPROXY.md", "FILES.md"})
     @Timeout(value = 2 * Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
-    void theGuideLeadsFromThePackageToAFailover(@TempDir Path directory) throws Exception {
+    void theGuideLeadsFromThePackageToAFailover(String page, @TempDir Path directory) throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         Path files = DebianRoot.of("trixie");
         assumeTrue(Files.isExecutable(files.resolve("usr/sbin/haproxy")), "the machines' files have no HAProxy");
-        List<String> blocks = MarkdownPage.read(Launcher.path().resolveSibling("../docs/getting-started/HAPROXY.md"))
+        List<String> blocks = MarkdownPage.read(Launcher.path().resolveSibling("../docs/getting-started/" + page))
                 .blocks();
         assertThat(blocks).last().asString().contains("is off", "# prints: ");
 
@@ -56,7 +58,8 @@ class HaproxyGuideIT {
                 for (Node node : network.nodes()) {
                     boot(node, files, directory);
                 }
-                blocks.forEach(block -> follow(block.replace("192.0.2.", TestNetwork.SUBNET)));
+                blocks.forEach(block -> follow(block.replace("192.0.2.", TestNetwork.SUBNET)
+                        .replace("SECRET", "the-secret-of-this-test-cluster")));
             } finally {
                 machines.values().forEach(Machine::close);
             }

@@ -4,18 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,9 +23,6 @@ record Interfaces(Path home) {
     /** What a schema says that a program can depend on; the rest is for people, or bounds that may widen. */
     private static final Set<String> SHAPE =
             Set.of("type", "$ref", "enum", "required", "in", "name", "const", "format");
-
-    /** Every class has these. */
-    private static final Set<String> OF_ALL = Set.of("equals", "hashCode", "toString", "values", "valueOf");
 
     /** The REST contract. */
     SortedSet<String> rest() throws IOException {
@@ -87,62 +78,5 @@ record Interfaces(Path home) {
         command.options().forEach(option -> List.of(option.names()).forEach(name -> lines.add(path + " " + name)));
         command.positionalParameters().forEach(each -> lines.add(path + " " + each.index() + " " + each.paramLabel()));
         command.subcommands().forEach((name, sub) -> addCommand(path + " " + name, sub.getCommandSpec(), lines));
-    }
-
-    /** What a program can be compiled against: the public classes of the Java client, with their members. */
-    SortedSet<String> javaClient(ClassLoader loader) throws IOException {
-        Path classes = home.resolve("agent-api/target/classes");
-        SortedSet<String> lines = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(classes)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
-                String name = classes.relativize(file)
-                        .toString()
-                        .replace(".class", "")
-                        .replace('/', '.');
-                if (!name.endsWith("-info")) {
-                    addClass(load(name, loader), lines);
-                }
-            }
-        }
-        return lines;
-    }
-
-    private static Class<?> load(String name, ClassLoader loader) {
-        try {
-            return Class.forName(name, false, loader);
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static void addClass(Class<?> type, SortedSet<String> lines) {
-        if (!isReachable(type)) {
-            return;
-        }
-        lines.add(type.getName());
-        for (Constructor<?> each : type.getConstructors()) {
-            lines.add(type.getName() + " new" + parameters(each.getParameterTypes()));
-        }
-        for (Method each : type.getMethods()) {
-            if (each.getDeclaringClass().getName().startsWith("dev.quorumvip.") && !OF_ALL.contains(each.getName())) {
-                lines.add(type.getName() + " " + each.getReturnType().getName() + " " + each.getName()
-                        + parameters(each.getParameterTypes()));
-            }
-        }
-        for (Field each : type.getFields()) {
-            lines.add(type.getName() + " " + each.getType().getName() + " " + each.getName());
-        }
-    }
-
-    private static boolean isReachable(Class<?> type) {
-        Class<?> outer = type.getDeclaringClass();
-        return Modifier.isPublic(type.getModifiers())
-                && !type.isAnonymousClass()
-                && (outer == null || isReachable(outer));
-    }
-
-    private static String parameters(Class<?>[] types) {
-        return Arrays.stream(types).map(Class::getName).collect(Collectors.joining(", ", "(", ")"));
     }
 }

@@ -40,7 +40,7 @@ class LauncherTest {
         Files.copy(Path.of("..", "bin", "lib", "find-java.sh"), installed.resolve("bin/lib/find-java.sh"));
         assertThat(java.toFile().setExecutable(true) && launcher.toFile().setExecutable(true))
                 .isTrue();
-        jar = write("lib/agent-0.9.0.jar", "");
+        jar = write("lib/cli-0.9.0.jar", "");
         write("lib/other.jar", "");
         cache = write("lib/quorumvip.aot", "");
     }
@@ -89,11 +89,13 @@ class LauncherTest {
     @Test
     void startsTheNewestBuildAloneWhereAnotherVersionWasBefore() throws IOException {
         write("lib/agent-api-0.9.0.jar", "");
-        Path newest = write("lib/agent-0.10.0.jar", "");
+        write("lib/agent-0.9.0.jar", "");
+        Path agent = write("lib/agent-0.10.0.jar", "");
+        Path newest = write("lib/cli-0.10.0.jar", "");
         Path client = write("lib/agent-api-0.10.0.jar", "");
         Files.setLastModifiedTime(newest, FileTime.from(BUILT.plusSeconds(1)));
         assertThat(call())
-                .contains("-cp " + newest + ":" + client + ":" + installed.resolve("lib/other.jar") + " ")
+                .contains("-cp " + newest + ":" + agent + ":" + client + ":" + installed.resolve("lib/other.jar") + " ")
                 .doesNotContain("0.9.0");
     }
 
@@ -101,8 +103,8 @@ class LauncherTest {
     void takesTheRuntimeOfAPackageAndOnlyTheJarsThatItLists() throws IOException {
         Path own = write("jre/bin/java", "#!/bin/sh\necho packaged \"$@\"\n");
         assertThat(own.toFile().setExecutable(true)).isTrue();
-        write("etc/classpath", "agent-0.9.0.jar\nother.jar\n");
-        write("lib/agent-0.1.0-SNAPSHOT.jar", "");
+        write("etc/classpath", "cli-0.9.0.jar\nother.jar\n");
+        write("lib/cli-0.1.0-SNAPSHOT.jar", "");
         assertThat(call())
                 .startsWith("packaged @" + installed.resolve("etc/command.jvm") + " ")
                 .contains("-XX:AOTCache=" + cache, "-cp " + jar + ":" + installed.resolve("lib/other.jar") + " ");

@@ -148,7 +148,7 @@ class PackageIT {
                 source "$0/toolchain.sh"
                 source "$0/program.sh"
                 need_jdk
-                lay_out_jars "$1" "$2" agent
+                lay_out_jars "$1" "$2" cli
                 """;
         String scripts = Launcher.path().resolveSibling("lib").toString();
         Programs.Outcome outcome =

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cli.QuorumVip;
+import dev.quorumvip.cli.QuorumVip;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +42,6 @@ class ReleasedInterfacesTest {
     @Test
     void theCommandsOnlyGrow() throws IOException {
         expectGrowth("commands", Interfaces.commands(QuorumVip.commandLine()));
-    }
-
-    @Test
-    void programsCompiledAgainstTheJavaClientGoOnRunning() throws IOException {
-        expectGrowth("java-client", now.javaClient(getClass().getClassLoader()));
     }
 
     private static void expectGrowth(String name, SortedSet<String> lines) throws IOException {

@@ -48,7 +48,7 @@ class ServiceUnitTest {
     void restartsWhateverHappensAndLeavesTimeToHandOver() throws IOException {
         assertThat(words("Restart")).containsExactly("always");
         assertThat(words("StartLimitIntervalSec")).containsExactly("0");
-        assertThat(words("TimeoutStopSec")).containsExactly("15s");
+        assertThat(words("TimeoutStopSec")).containsExactly("45s");
         assertThat(words("KillMode")).containsExactly("mixed");
     }
 

@@ -234,6 +234,47 @@ class ThreeMachinesIT {
         awaitQuorum(first);
     }
 
+    /** The first machine's systemd is too old for FileDescriptorStorePreserve. */
+    @Test
+    @Order(3)
+    void aFlushRemovesNoFenceAfterAKillOrAStopAndASavedRulesetLoads() throws Exception {
+        awaitVoters();
+        for (Machine machine : List.of(machine(1), machine(2))) {
+            moveTo(machine);
+            machine.run("(echo flush ruleset; nft list ruleset) > /root/saved.conf");
+            machine.run("""
+                    set -e
+                    mkdir -p /run/systemd/system/quorumvip.service.d
+                    printf '[Service]\\nRestart=no\\n' > /run/systemd/system/quorumvip.service.d/once.conf
+                    systemctl daemon-reload
+                    kill -KILL $(systemctl show --property MainPID --value quorumvip)""");
+            await(
+                    "it has stopped",
+                    () -> machine.run("systemctl show --property MainPID --value quorumvip")
+                            .strip()
+                            .equals("0"));
+            machine.run("rm /run/systemd/system/quorumvip.service.d/once.conf && systemctl daemon-reload");
+            // The address stays for ever, so only nftables can silence it.
+            machine.run("nft flush ruleset && ip address replace " + VIP + "/32 dev " + Node.INTERFACE);
+            awaitMovedFrom(machine);
+            assertThat(machine.attempt("curl --max-time 1 --silent " + VIP + ":1")
+                            .exitCode())
+                    .as("a timeout, and no refusal")
+                    .isEqualTo(28);
+            machine.run("ip address delete " + VIP + "/32 dev " + Node.INTERFACE + " && systemctl start quorumvip");
+            awaitQuorum(machine);
+
+            typed(machine, "systemctl stop quorumvip");
+            assertThat(machine.run("nft flush ruleset && nft list ruleset")).contains("set fenced", VIP);
+            machine.run("nft -f /root/saved.conf");
+            assertThat(machine.attempt("systemctl is-active quorumvip").output())
+                    .contains("inactive");
+            assertThat(machine.run("quorumvip clear && " + TRACES)).doesNotContain(VIP, "quorumvip_");
+            machine.run("systemctl start quorumvip");
+            awaitQuorum(machine);
+        }
+    }
+
     @Test
     @Order(4)
     void anUpgradeHandsTheVipOver() throws Exception {
@@ -322,7 +363,7 @@ class ThreeMachinesIT {
     @Test
     @Order(9)
     @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
-    void aMachineWithThePreviousReleasesPackageUpgradesAndServes() throws Exception {
+    void aMachineWithThePreviousReleasesPackageUpgradesAndGoesBack() throws Exception {
         FormerRelease.previous().assumeInRepository();
         Machine machine = machine(1);
         assumeTrue(machine.format() == PackageFormat.DEB, "skipped: this run has no .deb");
@@ -334,11 +375,19 @@ class ThreeMachinesIT {
                 head -c 32 /dev/urandom | base64 | install -m 0600 -o quorumvip /dev/stdin /etc/quorumvip/cluster.secret
                 echo 'initial-peers: [%s:8800]' >> /etc/quorumvip/quorumvip.yaml
                 systemctl enable --now --no-block quorumvip""".formatted(machine.node().address()));
+        // A cluster that the new release founds starts at its level, and cannot go back.
+        awaitQuorum(machine);
         machine.install();
-        assertThat(machine.run("quorumvip --version")).isEqualTo("quorumvip " + Shipped.buildId() + "\n");
+        String upgraded = machine.run("quorumvip --version");
         awaitQuorum(machine);
         machine.run("quorumvip vip set default " + VIP + "/24");
         assertThat(holder()).isEqualTo(machine);
+
+        machine.run("apt install --yes --allow-downgrades /root/quorumvip_*.deb");
+        awaitQuorum(machine);
+        assertThat(holder()).isEqualTo(machine);
+        assertThat(machine.run(TRACES)).contains("table ip quorumvip_8800").doesNotContain("_owned");
+        assertThat(upgraded).isEqualTo("quorumvip " + Shipped.buildId() + "\n");
     }
 
     /** Runs a command that has to succeed. The test's output shows it, as in a terminal. */

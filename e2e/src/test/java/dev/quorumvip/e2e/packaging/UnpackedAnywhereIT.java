@@ -76,7 +76,7 @@ class UnpackedAnywhereIT {
 
     @Test
     void theCacheOfAnotherBuildIsNotUsed() {
-        Path foreign = Launcher.path().resolveSibling("../agent/target/lib/commands.aot");
+        Path foreign = Launcher.path().resolveSibling("../cli/target/lib/commands.aot");
         assumeTrue(Files.exists(foreign), "skipped: the checkout has no ahead-of-time cache");
         run("cp '" + foreign + "' opt/quorumvip/lib/");
         expectOnlyTheVersion();

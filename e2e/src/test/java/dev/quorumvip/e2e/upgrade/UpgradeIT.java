@@ -6,16 +6,13 @@ import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.FormerRelease;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs {@code bin/upgrade-test} with the unmodified releases in packaging/releases.txt. */
+/** Runs {@code bin/upgrade-test} with the unmodified previous release. */
 @Tag("thorough")
 @Tag("long")
 @Timeout(value = UpgradeIT.LIMIT_MINUTES + 1, unit = TimeUnit.MINUTES)
@@ -25,29 +22,14 @@ class UpgradeIT {
 
     @Test
     void agentsOfThePreviousReleaseAreReplacedAndComeBack() {
-        upgrade(FormerRelease.previous());
-    }
-
-    static List<FormerRelease> olderReleases() {
-        List<FormerRelease> all = FormerRelease.all();
-        return all.subList(0, all.size() - 1);
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    void dataDirectoriesOfOlderReleasesAreOpened(FormerRelease release) {
-        upgrade(release, "--data-only");
-    }
-
-    private static void upgrade(FormerRelease from, String... options) {
+        FormerRelease from = FormerRelease.previous();
         from.assumeInRepository();
-        List<String> command = new ArrayList<>(List.of(
+        List<String> command = List.of(
                 Launcher.path().resolveSibling("upgrade-test").toString(),
                 "--as-is",
                 "--profile",
                 "conservative",
-                from.version()));
-        command.addAll(List.of(options));
+                from.version());
         Programs.Outcome upgrade = Programs.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
         System.out.println(upgrade.output());
         assertThat(upgrade.exitCode()).as(upgrade.output()).isZero();

@@ -59,7 +59,7 @@ public interface AgentApi {
     /** Replaces a cluster that has lost its majority by a new one on this agent. Returns the new id; idempotent. */
     String recover(String lostCluster) throws AgentCallException;
 
-    /** Runs a VIP's check on this agent more often for a few seconds. Fails with agents before 0.5.0. */
+    /** Runs a VIP's check on this agent more often for a few seconds. */
     void expedite(String vip, String check) throws AgentCallException;
 
     /** Gives a member labels, in place of {@code before}. Fails if it has others by now. */

@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.agents;
 
-import dev.quorumvip.operator.failures.Cause;
+import dev.quorumvip.operator.runtime.Cause;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;

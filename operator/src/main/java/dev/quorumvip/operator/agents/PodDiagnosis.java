@@ -1,19 +1,24 @@
 package dev.quorumvip.operator.agents;
 
-import dev.quorumvip.operator.failures.Cause;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
-import io.fabric8.kubernetes.api.model.Event;
+import dev.quorumvip.operator.runtime.Cause;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Paging;
+import dev.quorumvip.operator.runtime.Reason;
+import io.fabric8.kubernetes.api.model.EventList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +37,10 @@ public final class PodDiagnosis extends Loop {
     private final String selector;
     private volatile List<Cause> causes = List.of();
 
-    /** Read at most once in a turn. */
-    private @Nullable List<Event> warnings;
+    private record Warning(String at, String message) {}
+
+    /** The last warning about each object, by its UID. Read at most once in a turn. */
+    private @Nullable Map<String, Warning> warnings;
 
     /**
      * @param namespace the DaemonSet's namespace
@@ -79,22 +86,36 @@ public final class PodDiagnosis extends Loop {
 
     private Optional<String> lastWarning(HasMetadata object) {
         if (warnings == null) {
-            warnings = read(() -> client.v1()
-                            .events()
-                            .inNamespace(namespace)
-                            .withField("type", "Warning")
-                            .list()
-                            .getItems())
-                    .orElse(List.of());
+            warnings = read(this::lastWarnings).orElse(Map.of());
         }
-        String uid = object.getMetadata().getUid();
-        return warnings.stream()
-                .filter(event -> uid.equals(event.getInvolvedObject().getUid()))
-                .max(Comparator.comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
-                .map(Event::getMessage);
+        return Optional.ofNullable(warnings.get(object.getMetadata().getUid())).map(Warning::message);
     }
 
-    /** Empty on failure. The roles of releases before 0.5.0 allow none of these requests. */
+    /** The namespace may be kube-system, with the Events of thousands of other Pods. */
+    private Map<String, Warning> lastWarnings() {
+        Map<String, Warning> last = new HashMap<>();
+        String next = null;
+        do {
+            EventList page = client.v1()
+                    .events()
+                    .inNamespace(namespace)
+                    .withField("type", "Warning")
+                    .list(new ListOptionsBuilder()
+                            .withLimit(Paging.SIZE)
+                            .withContinue(next)
+                            .build());
+            page.getItems()
+                    .forEach(event -> last.merge(
+                            event.getInvolvedObject().getUid(),
+                            new Warning(Objects.requireNonNullElse(event.getLastTimestamp(), ""), event.getMessage()),
+                            BinaryOperator.maxBy(Comparator.comparing(Warning::at))));
+            progressed();
+            next = page.getMetadata().getContinue();
+        } while (next != null && !next.isEmpty());
+        return last;
+    }
+
+    /** Empty on failure. */
     private static <T> Optional<T> read(Supplier<T> request) {
         try {
             return Optional.of(request.get());

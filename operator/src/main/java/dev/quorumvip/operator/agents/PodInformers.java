@@ -1,13 +1,18 @@
 package dev.quorumvip.operator.agents;
 
+import dev.quorumvip.operator.runtime.Paging;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +55,9 @@ public final class PodInformers implements AgentPods, AutoCloseable {
             SharedIndexInformer<Pod> informer = client.pods()
                     .inNamespace(namespace)
                     .withLabelSelector(selector)
-                    .runnableInformer(0);
+                    .withLimit(Paging.SIZE)
+                    .runnableInformer(0)
+                    .itemStore(new PrunedPods());
             informer.addEventHandler(new Teller());
             informer.exceptionHandler((started, failure) -> true);
             informers.add(informer);
@@ -136,6 +143,29 @@ public final class PodInformers implements AgentPods, AutoCloseable {
                 .filter(port -> REST_PORT.equals(port.getName()))
                 .map(ContainerPort::getContainerPort)
                 .findFirst();
+    }
+
+    /** Drops the managed fields and most of the spec, which make up most of a Pod. */
+    private static final class PrunedPods extends BasicItemStore<Pod> {
+        PrunedPods() {
+            super(Cache::metaNamespaceKeyFunc);
+        }
+
+        @Override
+        public Pod put(String key, Pod pod) {
+            pod.getMetadata().setManagedFields(List.of());
+            pod.setSpec(new PodSpecBuilder()
+                    .withNodeName(pod.getSpec().getNodeName())
+                    .withAffinity(pod.getSpec().getAffinity())
+                    .withContainers(pod.getSpec().getContainers().stream()
+                            .map(container -> new ContainerBuilder()
+                                    .withName(container.getName())
+                                    .withPorts(container.getPorts())
+                                    .build())
+                            .toList())
+                    .build());
+            return super.put(key, pod);
+        }
     }
 
     private final class Teller implements ResourceEventHandler<Pod> {

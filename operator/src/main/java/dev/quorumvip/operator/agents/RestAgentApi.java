@@ -118,8 +118,8 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
         try {
             client.put(path, new LabelsRequest(labels, before));
         } catch (AgentCallException e) {
-            // Agents before 0.4.0 know no condition, and two sets of very long labels do not fit into a request.
-            if (!e.hasReason(ProblemReason.UNKNOWN_FIELD) && !e.hasReason(ProblemReason.BODY_TOO_LARGE)) {
+            // Two sets of very long labels do not fit into a request.
+            if (!e.hasReason(ProblemReason.BODY_TOO_LARGE)) {
                 throw e;
             }
             client.put(path, new LabelsRequest(labels));

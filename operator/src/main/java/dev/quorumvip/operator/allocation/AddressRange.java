@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.allocation;
 
+import dev.quorumvip.api.Cidr;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,12 +10,12 @@ import java.util.List;
 public record AddressRange(Address first, Address last) {
     /** No host can have these on a segment; the same as the schema's and the agents'. */
     private static final List<AddressRange> UNSERVABLE = List.of(
-            whole("0.0.0.0", 8),
-            whole("127.0.0.0", 8),
-            whole("169.254.0.0", 16),
-            whole("224.0.0.0", 3),
-            whole("::", 96),
-            whole("ff00::", 8));
+            network("0.0.0.0/8"),
+            network("127.0.0.0/8"),
+            network("169.254.0.0/16"),
+            network("224.0.0.0/3"),
+            network("::/96"),
+            network("ff00::/8"));
 
     /** @throws IllegalArgumentException with a sentence for people, if it would go backwards or from family to family */
     public AddressRange {
@@ -50,17 +51,16 @@ public record AddressRange(Address first, Address last) {
      * @throws IllegalArgumentException with a sentence for people
      */
     public static AddressRange network(String cidr) {
-        int slash = cidr.indexOf('/');
-        if (slash < 0 || !cidr.substring(slash + 1).matches("\\d{1,3}")) {
+        if (!cidr.matches("[^/]*/\\d{1,3}")) {
             throw new IllegalArgumentException("'" + cidr + "' is not a network such as 10.244.0.0/16");
         }
-        String network = cidr.substring(0, slash);
-        int prefix = Integer.parseInt(cidr.substring(slash + 1));
-        int bits = Address.parse(network).family().bits();
-        if (prefix > bits) {
-            throw new IllegalArgumentException("'" + cidr + "' has a prefix length greater than " + bits);
+        Cidr parsed = Cidr.parse(cidr);
+        if (!parsed.network().equals(parsed)) {
+            throw new IllegalArgumentException(
+                    "'" + cidr + "' is an address and not a network (the network is " + parsed.network() + ")");
         }
-        return whole(network, prefix);
+        Address first = Address.of(parsed.ip());
+        return new AddressRange(first, new Address(first.family(), parsed.last()));
     }
 
     private static AddressRange hosts(String cidr) {
@@ -73,18 +73,6 @@ public record AddressRange(Address first, Address last) {
         }
         boolean broadcast = all.first().family() == Family.IPV4;
         return new AddressRange(all.first().next(), broadcast ? all.last().plus(BigInteger.ONE.negate()) : all.last());
-    }
-
-    private static AddressRange whole(String network, int prefix) {
-        Address first = Address.parse(network);
-        BigInteger hosts =
-                BigInteger.ONE.shiftLeft(first.family().bits() - prefix).subtract(BigInteger.ONE);
-        if (!first.value().and(hosts).equals(BigInteger.ZERO)) {
-            throw new IllegalArgumentException(
-                    "'" + network + "/" + prefix + "' is an address and not a network (the network is "
-                            + first.plus(first.value().and(hosts).negate()) + "/" + prefix + ")");
-        }
-        return new AddressRange(first, first.plus(hosts));
     }
 
     /** Whether the address is one of them. */

@@ -1,10 +1,12 @@
 package dev.quorumvip.operator.allocation;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +21,8 @@ import java.util.stream.Stream;
  * Allocates addresses to all Services at once, from the pools and the existing VirtualIPs.
  *
  * <p>A Service's working address changes only if the Service requests another address or pool, or if its pool is deleted.
- * Even then it stays while there is no replacement. No edit of a pool changes it (docs/adr/0058-services-keep-their-addresses.md). No
- * address is allocated twice. Two VirtualIPs may still get the same address if two operators were briefly active. The
+ * Even then it stays while there is no replacement. No edit of a pool changes it (docs/adr/0023-services-of-type-loadbalancer.md). No
+ * address is allocated twice, or while another Service shows it. Two VirtualIPs may still get the same address if two operators were briefly active. The
  * address then belongs to the one that the agents accepted, or else {@link Claim#BY_RIGHT} decides. The other one gets
  * a new address.
  *
@@ -43,14 +45,16 @@ public final class AllocationPlanner {
     private final Set<Address> working;
     private final Map<String, FreeAddresses> supplies = new HashMap<>();
     private final AddressHistory history;
+    private final Reservations reserved;
 
     private AllocationPlanner(
             Collection<Pool> pools,
             Collection<Claim> claims,
-            Map<Address, String> nodes,
+            Reservations reserved,
             Set<Address> working,
             AddressHistory history) {
         this.working = working;
+        this.reserved = reserved;
         this.history = history.with(pools, inUse(claims, List.of()));
         this.pools = pools.stream().sorted(Pool.ORDER).toList();
         this.assigning = this.pools.stream().map(pool -> pool.yieldingTo(pools)).toList();
@@ -58,18 +62,21 @@ public final class AllocationPlanner {
         byRight.forEach(claim -> this.claims.put(claim.vip(), claim));
         byRight.forEach(claim -> claim.told().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
         // The agents refuse a node's address as a VIP.
-        nodes.forEach(taken::putIfAbsent);
+        reserved.machines().forEach(taken::putIfAbsent);
         byRight.forEach(claim -> claim.wanted().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
+        reserved.shown().forEach(taken::putIfAbsent);
     }
 
-    private static Set<Address> inUse(Collection<Claim> claims, Collection<Allocation> allocations) {
-        return Stream.concat(
-                        claims.stream().flatMap(claim -> Stream.concat(claim.wanted().stream(), claim.told().stream())),
-                        allocations.stream().flatMap(allocation -> allocation.addresses().stream()))
-                .collect(Collectors.toSet());
+    private Set<Address> inUse(Collection<Claim> claims, Collection<Allocation> allocations) {
+        Set<Address> used = new HashSet<>(reserved.shown().keySet());
+        claims.forEach(claim -> used.addAll(claim.wanted()));
+        claims.forEach(claim -> used.addAll(claim.told()));
+        allocations.forEach(allocation -> used.addAll(allocation.addresses()));
+        return used;
     }
 
-    private static String owner(String vip) {
+    /** The owner of a VirtualIP's addresses, as shown to users. */
+    public static String owner(String vip) {
         return "the VirtualIP '" + vip + "'";
     }
 
@@ -85,17 +92,16 @@ public final class AllocationPlanner {
     /**
      * Answers every request.
      *
-     * @param nodes the nodes' own addresses, each with its owner as shown to users
      * @param working the addresses that are served or have been published, so that clients may use them
      */
     public static Plan plan(
             Collection<Pool> pools,
             Collection<Claim> claims,
-            Map<Address, String> nodes,
+            Reservations reserved,
             Set<Address> working,
             AddressHistory history,
             Collection<AllocationRequest> requests) {
-        AllocationPlanner planner = new AllocationPlanner(pools, claims, nodes, working, history);
+        AllocationPlanner planner = new AllocationPlanner(pools, claims, reserved, working, history);
         Map<String, Allocation> allocations = new LinkedHashMap<>();
         planner.inTurn(requests).forEach(request -> allocations.put(request.vip(), planner.answer(request)));
         planner.firstToRelease()
@@ -109,7 +115,7 @@ public final class AllocationPlanner {
                                 List.of())));
         Map<String, PoolUse> uses = new HashMap<>();
         planner.pools.forEach(pool -> uses.put(pool.name(), PoolUse.of(pool, pools, planner.taken.keySet())));
-        return new Plan(allocations, uses, planner.history.with(pools, inUse(claims, allocations.values())));
+        return new Plan(allocations, uses, planner.history.with(pools, planner.inUse(claims, allocations.values())));
     }
 
     /** Requests for a specific address come first, so that no other request takes that address. */
@@ -150,14 +156,15 @@ public final class AllocationPlanner {
         try {
             Map<Family, Address> wishes = wishes(request);
             List<Pool> candidates = candidates(request);
+            Predicate<Address> usable = free(request).and(Predicate.not(subnetEnds(request, had, wishes)::contains));
             List<Address> given = new ArrayList<>();
             List<Family> missing = new ArrayList<>();
             for (Family family : request.families()) {
                 Optional<Address> address = Optional.ofNullable(wishes.get(family))
                         .or(() -> first(had, family, fits(request).or(stays(request))))
-                        .or(() -> first(request.shown(), family, fits(request).and(free(request))))
+                        .or(() -> first(request.shown(), family, fits(request).and(usable)))
                         .or(() -> first(
-                                request.remembered(), family, mayGet(request).and(free(request))))
+                                request.remembered(), family, mayGet(request).and(usable)))
                         .or(() -> nextFree(candidates, family));
                 address.ifPresentOrElse(given::add, () -> missing.add(family));
             }
@@ -188,6 +195,47 @@ public final class AllocationPlanner {
                             .distinct()
                             .toList());
         }
+    }
+
+    /**
+     * The network and broadcast addresses among those that the Service would get from the ends of a pool's CIDR. Throws if
+     * it requests one.
+     */
+    private Set<Address> subnetEnds(AllocationRequest request, List<Address> had, Map<Family, Address> wishes)
+            throws RefusedException {
+        List<Address> doubtful = Stream.of(wishes.values(), request.shown(), request.remembered())
+                .flatMap(Collection::stream)
+                .filter(address -> !had.contains(address))
+                .filter(fits(request))
+                .filter(address -> pools.stream().noneMatch(pool -> pool.assignsAutomatically(address)))
+                .toList();
+        if (doubtful.isEmpty()) {
+            return Set.of();
+        }
+        List<AddressRange> subnets = reserved.subnets().get();
+        if (subnets.isEmpty()) {
+            throw new RefusedException(
+                    Refusal.SUBNETS_UNKNOWN,
+                    doubtful.getFirst()
+                            + " may be a network or broadcast address, and no agent has reported its subnets yet");
+        }
+        Set<Address> ends = doubtful.stream()
+                .filter(address -> subnets.stream().anyMatch(subnet -> isEnd(address, subnet)))
+                .collect(Collectors.toSet());
+        for (Address address : wishes.values()) {
+            if (ends.contains(address)) {
+                throw new RefusedException(
+                        Refusal.INVALID_WISH, address + " is the network or broadcast address of a node's subnet");
+            }
+        }
+        return ends;
+    }
+
+    /** A link of two hosts has neither (RFC 3021), and IPv6 has no broadcast address. */
+    private static boolean isEnd(Address address, AddressRange subnet) {
+        return subnet.size().compareTo(BigInteger.TWO) > 0
+                && (address.equals(subnet.first())
+                        || (address.family() == Family.IPV4 && address.equals(subnet.last())));
     }
 
     private static Allocation refused(RefusedException e, List<Address> addresses, List<String> pools) {

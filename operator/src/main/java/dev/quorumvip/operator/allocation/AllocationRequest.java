@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record AllocationRequest(
         String vip,
-        String namespace,
+        Tenant namespace,
         Map<String, String> labels,
         List<Family> families,
         boolean allFamilies,
@@ -36,5 +36,11 @@ public record AllocationRequest(
         wished = List.copyOf(wished);
         shown = List.copyOf(shown);
         remembered = List.copyOf(remembered);
+    }
+
+    /** The same request for another VirtualIP. */
+    public AllocationRequest withVip(String other) {
+        return new AllocationRequest(
+                other, namespace, labels, families, allFamilies, wished, pool, shown, remembered, since);
     }
 }

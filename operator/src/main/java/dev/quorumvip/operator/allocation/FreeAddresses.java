@@ -30,7 +30,7 @@ final class FreeAddresses {
                 .findFirst()
                 .or(() -> history.of(pool.name()).stream()
                         .filter(address -> address.family() == family && !taken.test(address))
-                        .filter(pool::contains)
+                        .filter(pool::assignsAutomatically)
                         .findFirst());
     }
 

@@ -5,55 +5,75 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Addresses to give away.
+ * The addresses of a VirtualIPPool. They may overlap with each other and with those of other pools.
  *
- * @param name the VirtualIPPool's
- * @param ranges may overlap, with each other and with those of other pools: nothing is given twice
- * @param autoAssign whether they are given to a Service that does not ask for them
- * @param namespaces whose Services may have them; all if there are none
- * @param selector labels that such a Service must have
+ * @param ranges the addresses that are assigned automatically
+ * @param extent the same, and the first and last address of each CIDR, which a Service must show or request
+ * @param autoAssign whether it serves Services that request neither the pool nor an address
  */
 public record Pool(
         String name,
         List<AddressRange> ranges,
+        List<AddressRange> extent,
         boolean autoAssign,
-        Set<String> namespaces,
-        Map<String, String> selector) {
+        int priority,
+        PoolAccess access) {
 
-    /** A pool for some Services comes before one for all, which may be there for those that have none of their own. */
-    static final Comparator<Pool> ORDER = Comparator.comparing(Pool::forAll).thenComparing(Pool::name);
+    /** Among equals, a restricted pool comes first, because the general one is for Services that have no other. */
+    static final Comparator<Pool> ORDER = Comparator.comparing(Pool::priority)
+            .reversed()
+            .thenComparing(pool -> pool.access.isUnrestricted())
+            .thenComparing(Pool::name);
 
     public Pool {
         ranges = List.copyOf(ranges);
-        namespaces = Set.copyOf(namespaces);
-        selector = Map.copyOf(selector);
+        extent = List.copyOf(extent);
     }
 
-    private boolean forAll() {
-        return namespaces.isEmpty() && selector.isEmpty();
+    /** A pool with these CIDRs and ranges, which {@link AddressRange#parse} must accept. */
+    public static Pool of(String name, List<String> entries, boolean autoAssign, int priority, PoolAccess access) {
+        return new Pool(
+                name,
+                entries.stream().map(AddressRange::parse).toList(),
+                entries.stream()
+                        .map(entry -> entry.contains("/") ? AddressRange.network(entry) : AddressRange.parse(entry))
+                        .toList(),
+                autoAssign,
+                priority,
+                access);
     }
 
-    boolean isFor(AllocationRequest request) {
-        return (namespaces.isEmpty() || namespaces.contains(request.namespace()))
-                && request.labels().entrySet().containsAll(selector.entrySet());
+    /** Whether the Service may use this pool. */
+    public boolean isFor(AllocationRequest request) {
+        return access.admits(request);
     }
 
-    boolean contains(Address address) {
+    /** Whether the address is in one of the pool's CIDRs or ranges. */
+    public boolean contains(Address address) {
+        return extent.stream().anyMatch(range -> range.contains(address));
+    }
+
+    boolean assignsAutomatically(Address address) {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
     /** This pool without the addresses that another pool has in a narrower range. */
     Pool yieldingTo(Collection<Pool> pools) {
+        return new Pool(
+                name, yielding(Pool::ranges, pools), yielding(Pool::extent, pools), autoAssign, priority, access);
+    }
+
+    private List<AddressRange> yielding(Function<Pool, List<AddressRange>> which, Collection<Pool> pools) {
         List<AddressRange> own = new ArrayList<>();
-        for (AddressRange range : ranges) {
+        for (AddressRange range : which.apply(this)) {
             List<AddressRange> left = List.of(range);
             for (AddressRange other :
-                    others(pools).flatMap(pool -> pool.ranges.stream()).toList()) {
+                    others(pools).map(which).flatMap(List::stream).toList()) {
                 if (other.size().compareTo(range.size()) < 0) {
                     left = left.stream()
                             .flatMap(part -> part.without(other).stream())
@@ -62,7 +82,7 @@ public record Pool(
             }
             own.addAll(left);
         }
-        return new Pool(name, own, autoAssign, namespaces, selector);
+        return own;
     }
 
     /** The names of the other pools that have some of its addresses, sorted. */

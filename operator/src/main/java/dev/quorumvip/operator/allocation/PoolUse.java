@@ -29,7 +29,9 @@ public record PoolUse(long assigned, Map<Family, Long> free, List<String> overla
         List<AddressRange> ranges = AddressRange.merged(pool.ranges());
         ranges.forEach(range -> left.merge(range.first().family(), range.size(), BigInteger::add));
         List<Address> assigned = taken.stream().filter(pool::contains).toList();
-        assigned.forEach(address -> left.merge(address.family(), BigInteger.ONE, BigInteger::subtract));
+        taken.stream()
+                .filter(pool::assignsAutomatically)
+                .forEach(address -> left.merge(address.family(), BigInteger.ONE, BigInteger::subtract));
         Map<Family, Long> free = new EnumMap<>(Family.class);
         left.forEach((family, count) -> free.put(family, count.min(MOST).longValueExact()));
         return new PoolUse(assigned.size(), free, declared.overlapping(all));

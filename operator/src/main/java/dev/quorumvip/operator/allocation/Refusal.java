@@ -12,6 +12,8 @@ public enum Refusal {
     INVALID_WISH("InvalidAddressWish"),
     /** The requested address is in no pool. */
     OUTSIDE_POOLS("AddressOutsidePools"),
+    /** The first or last address of a pool's CIDR cannot be checked, because no agent reports its subnets. */
+    SUBNETS_UNKNOWN("WaitingForAgents"),
     /** The requested address is in use. */
     ADDRESS_TAKEN("AddressTaken"),
     /** The Service releases its address, so that Services that request each other's addresses can get them. */

@@ -2,13 +2,12 @@ package dev.quorumvip.operator.events;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.crd.VirtualIP;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,13 +27,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -66,6 +65,8 @@ public final class EventPoster extends Loop {
 
     private static final Duration TRY_AGAIN = Duration.ofMillis(500);
 
+    private static final int NAME_ROOM = 239;
+
     private static final int TOO_MANY_REQUESTS = 429;
 
     /**
@@ -74,9 +75,6 @@ public final class EventPoster extends Loop {
      * deleted.
      */
     static final Duration RIGHTS_KNOWN = Duration.ofSeconds(10);
-
-    /** The warnings about a VirtualIP that is ready, although clients may not reach it. */
-    private static final Set<String> FOR_SERVICES_TOO = Set.of("OutsideSubnet", "ConflictDetected", "Stays");
 
     /** The namespace for Events about objects that have none. */
     private static final String NAMESPACE = "default";
@@ -113,7 +111,7 @@ public final class EventPoster extends Loop {
     private final BooleanSupplier known;
     private final Function<String, Optional<VirtualIP>> vips;
     private final EventTranslator translator;
-    private volatile Function<String, List<Service>> services = vip -> List.of();
+    private volatile Consumer<Notice> listener = notice -> {};
 
     /** Work from other threads, for the poster's own thread. */
     private final BlockingQueue<Runnable> incoming = new LinkedBlockingQueue<>(10 * WAITING_MAX);
@@ -142,9 +140,9 @@ public final class EventPoster extends Loop {
         this.translator = new EventTranslator(wall);
     }
 
-    /** Sets the function that finds a VirtualIP's Services. These get copies of some of its warnings. */
-    public void copyToServices(Function<String, List<Service>> users) {
-        services = users;
+    /** Sets the receiver of all notices about VirtualIPs. It must return immediately. */
+    public void copyTo(Consumer<Notice> receiver) {
+        listener = receiver;
     }
 
     /** Handles an event of the cluster. Returns immediately. */
@@ -185,10 +183,7 @@ public final class EventPoster extends Loop {
     private void enqueueAll(List<Notice> notices) {
         for (Notice notice : notices) {
             enqueue(new Due(notice, Optional.empty()));
-            if (FOR_SERVICES_TOO.contains(notice.reason())) {
-                services.apply(notice.about())
-                        .forEach(service -> enqueue(new Due(notice, Optional.of(reference(service)))));
-            }
+            listener.accept(notice);
         }
     }
 
@@ -280,7 +275,7 @@ public final class EventPoster extends Loop {
                 (about.getUid() + "/" + notice.key() + "/" + notice.reason()).getBytes(StandardCharsets.UTF_8));
         return new EventBuilder()
                 .withNewMetadata()
-                .withName(about.getName() + "." + id.toString().substring(0, 13))
+                .withName(prefix(about.getName()) + "." + id.toString().substring(0, 13))
                 .withNamespace(Objects.requireNonNullElse(about.getNamespace(), NAMESPACE))
                 .endMetadata()
                 .withEventTime(time(notice.at()))
@@ -292,6 +287,11 @@ public final class EventPoster extends Loop {
                 .withType(notice.warning() ? "Warning" : "Normal")
                 .withRegarding(about)
                 .build();
+    }
+
+    /** An Event's name is a DNS name of at most 253 characters, of which the hash takes 14. */
+    private static String prefix(String name) {
+        return name.length() <= NAME_ROOM ? name : name.substring(0, NAME_ROOM).replaceFirst("[.-]+$", "");
     }
 
     private static MicroTime time(Instant at) {

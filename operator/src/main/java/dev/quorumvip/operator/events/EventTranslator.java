@@ -97,7 +97,8 @@ final class EventTranslator {
         ClusterEvent event = transition.event();
         boolean failover = event.from() != null && UNPLANNED.contains(String.valueOf(event.reason()));
         String took = timing.flatMap(t -> Optional.ofNullable(t.times()))
-                .map(times -> " in " + times.knownOutageMillis() + " ms")
+                .flatMap(times -> Optional.ofNullable(times.clientOutageMillis()))
+                .map(millis -> " in " + millis + " ms")
                 .orElse("");
         if (failover) {
             return notice(

@@ -1,5 +1,8 @@
 package dev.quorumvip.operator.events;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -14,10 +17,23 @@ import java.time.Instant;
  * @param at when it happened
  */
 public record Notice(String about, String key, boolean warning, String reason, String action, String note, Instant at) {
-    /** The longest note that the API server accepts. */
+    /** The longest note that the API server accepts, in bytes of UTF-8. */
     private static final int NOTE_MAX = 1_024;
 
+    private static final String ELLIPSIS = "…";
+
     public Notice {
-        note = note.length() <= NOTE_MAX ? note : note.substring(0, NOTE_MAX - 1) + "…";
+        note = shortened(note.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String shortened(byte[] utf8) {
+        if (utf8.length <= NOTE_MAX) {
+            return new String(utf8, StandardCharsets.UTF_8);
+        }
+        int room = NOTE_MAX - ELLIPSIS.getBytes(StandardCharsets.UTF_8).length;
+        CharBuffer text = CharBuffer.allocate(room);
+        // The decoder leaves out an incomplete last character, because it expects more input.
+        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8, 0, room), text, false);
+        return text.flip() + ELLIPSIS;
     }
 }

@@ -1,9 +1,11 @@
 package dev.quorumvip.operator.formation;
 
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.operator.quorum.AgentSight;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which agents found the cluster and which join it. This is a pure function of the observed state.
@@ -29,6 +32,7 @@ import java.util.stream.Collectors;
  *   <li>If every member of the recorded cluster has been replaced by an empty agent at its address, a new cluster is founded.
  *   <li>If the members are only missing, a user must delete the record. One may still be alive, and a second cluster
  *       would put a VIP on two nodes.
+ *   <li>Advice that discards anything needs evidence. An agent that is silent on a reachable node may only be slow.
  * </ul>
  *
  * @param foundersWanted the number of founders, if there are enough agents; odd
@@ -49,11 +53,16 @@ public record FormationPlanner(int foundersWanted, String namespace) {
      *
      * @param agents every agent that has a Pod, reachable or not
      * @param zones the zone of each node that has one, by node name
+     * @param up the nodes that Kubernetes does not consider unreachable
      * @param known the founding record
      * @param unchanged how long the set of agent Pods has been stable
      */
     public List<FormationStep> next(
-            List<AgentSight> agents, Map<String, String> zones, Optional<Founding> known, Duration unchanged) {
+            List<AgentSight> agents,
+            Map<String, String> zones,
+            Set<String> up,
+            Optional<Founding> known,
+            Duration unchanged) {
         Set<String> clusters =
                 agents.stream().flatMap(a -> a.clusterId().stream()).collect(Collectors.toCollection(TreeSet::new));
         Optional<String> remembered = known.flatMap(Founding::clusterId);
@@ -70,7 +79,7 @@ public record FormationPlanner(int foundersWanted, String namespace) {
                 .sorted(Comparator.comparing(AgentSight::agent))
                 .toList();
         if (clusters.isEmpty()) {
-            return found(agents, unformed, zones, known, unchanged);
+            return found(agents, unformed, zones, up, known, unchanged);
         }
         if (known.isPresent() && isErased(known.get(), agents, unformed)) {
             return List.of(
@@ -78,7 +87,54 @@ public record FormationPlanner(int foundersWanted, String namespace) {
                             ? new FormationStep.Wait("the recorded cluster is lost; waiting for further agents")
                             : new FormationStep.Replace(known.get(), founding(unformed, zones)));
         }
-        return join(agents, unformed, known, clusters.iterator().next());
+        return join(agents, unformed, up, known, clusters.iterator().next());
+    }
+
+    /**
+     * Tells agents whose member was removed in their absence where the members are now. From these they learn of the
+     * removal, and then start again as new nodes.
+     *
+     * @param members as confirmed by a majority
+     */
+    public static List<FormationStep> returned(
+            List<AgentSight> agents, Collection<MemberStatus> members, String cluster) {
+        Set<Long> ids = members.stream().map(MemberStatus::id).collect(Collectors.toSet());
+        List<String> contacts = contacts(agents.stream().filter(AgentSight::confirmed), cluster);
+        return agents.stream()
+                .filter(a -> !contacts.isEmpty() && !a.confirmed() && !isRemoved(a))
+                .filter(a -> a.standing()
+                        .filter(own -> cluster.equals(own.clusterId())
+                                && !ids.contains(own.node().id()))
+                        .isPresent())
+                .<FormationStep>map(a -> new FormationStep.Join(a.agent(), contacts))
+                .toList();
+    }
+
+    /** Whether a recorded member is gone or has lost its data, and no agent is merely slow. */
+    public static boolean hasLostMembers(List<AgentSight> agents, Set<String> up, Founding known) {
+        Set<String> present = agents.stream()
+                .filter(a -> a.clusterId().equals(known.clusterId()))
+                .flatMap(a -> a.clusterAddress().stream())
+                .collect(Collectors.toSet());
+        return !present.containsAll(known.members()) && starting(agents, up).isEmpty();
+    }
+
+    /** Waits for the first agent that does not answer although its node is up. */
+    private static Optional<FormationStep> starting(List<AgentSight> agents, Set<String> up) {
+        return agents.stream()
+                .filter(a -> a.standing().isEmpty() && up.contains(a.agent().node()))
+                .findFirst()
+                .map(a -> new FormationStep.Wait("the cluster is starting: waiting for the agent on node "
+                        + a.agent().node()));
+    }
+
+    private static List<String> contacts(Stream<AgentSight> agents, String cluster) {
+        return agents.filter(a -> a.clusterId().filter(cluster::equals).isPresent())
+                .filter(a -> a.state().filter(MembershipState.MEMBER::equals).isPresent())
+                .flatMap(a -> a.clusterAddress().stream())
+                .sorted()
+                .limit(CONTACTS)
+                .toList();
     }
 
     /** Whether no member of the recorded cluster can still run. Names prove nothing, because a new machine may reuse one. */
@@ -92,41 +148,41 @@ public record FormationPlanner(int foundersWanted, String namespace) {
         return "kubectl -n " + namespace + " delete configmap " + FoundingRecordStore.NAME;
     }
 
-    private FormationStep withoutMembers(List<AgentSight> agents, List<AgentSight> unformed, String cluster) {
+    private FormationStep withoutMembers(
+            List<AgentSight> agents, List<AgentSight> unformed, Set<String> up, String cluster) {
         if (agents.stream().anyMatch(a -> a.clusterId().isPresent() && !isRemoved(a))) {
             return new FormationStep.Wait("the agents of cluster " + cluster + " are looking for each other");
         }
         if (unformed.isEmpty()) {
             return new FormationStep.Wait("no agent of cluster " + cluster + " is reachable");
         }
-        return new FormationStep.Halt(
-                "ClusterLost",
-                "the ConfigMap " + FoundingRecordStore.NAME + " records cluster " + cluster
-                        + ", but none of its members "
-                        + "is reachable, as after a restore to new machines. If its machines still run, a second cluster "
-                        + "would serve the same addresses. If they are permanently off or erased, run: "
-                        + deleteRecord());
+        return starting(agents, up)
+                .orElseGet(() -> new FormationStep.Halt(
+                        "ClusterLost",
+                        "the ConfigMap " + FoundingRecordStore.NAME + " records cluster " + cluster
+                                + ", but none of its members "
+                                + "is reachable, as after a restore to new machines. If its machines still run, a second cluster "
+                                + "would serve the same addresses. If they are permanently off or erased, run: "
+                                + deleteRecord()));
     }
 
     private List<FormationStep> join(
-            List<AgentSight> agents, List<AgentSight> unformed, Optional<Founding> known, String cluster) {
+            List<AgentSight> agents,
+            List<AgentSight> unformed,
+            Set<String> up,
+            Optional<Founding> known,
+            String cluster) {
         List<FormationStep> steps = agents.stream()
                 .filter(a -> a.isAstray(cluster))
                 .<FormationStep>map(a -> new FormationStep.Report(a.agent(), astray(a, cluster)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<String> contacts = agents.stream()
-                .filter(a -> a.clusterId().filter(cluster::equals).isPresent())
-                .filter(a -> a.state().filter(MembershipState.MEMBER::equals).isPresent())
-                .flatMap(a -> a.clusterAddress().stream())
-                .sorted()
-                .limit(CONTACTS)
-                .toList();
+        List<String> contacts = contacts(agents.stream(), cluster);
         if (known.flatMap(Founding::clusterId).isEmpty()) {
             steps.add(new FormationStep.Remember(
                     known.orElse(new Founding(contacts, Optional.empty())).as(cluster)));
         }
         if (contacts.isEmpty()) {
-            steps.add(withoutMembers(agents, unformed, cluster));
+            steps.add(withoutMembers(agents, unformed, up, cluster));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));
@@ -146,6 +202,7 @@ public record FormationPlanner(int foundersWanted, String namespace) {
             List<AgentSight> agents,
             List<AgentSight> unformed,
             Map<String, String> zones,
+            Set<String> up,
             Optional<Founding> known,
             Duration unchanged) {
         if (known.isPresent()) {
@@ -155,18 +212,8 @@ public record FormationPlanner(int foundersWanted, String namespace) {
                             each.clusterAddress().filter(founders::contains).isPresent())
                     .<FormationStep>map(each -> new FormationStep.Found(each.agent(), founders))
                     .toList();
-            boolean present = agents.stream()
-                    .anyMatch(a -> a.clusterAddress().filter(founders::contains).isPresent());
-            if (!present && !unformed.isEmpty()) {
-                return List.of(new FormationStep.Halt(
-                        "ClusterLost",
-                        "none of the founders " + String.join(", ", founders) + " is reachable. If they are "
-                                + "permanently off or erased, run: " + deleteRecord()));
-            }
             return steps.isEmpty()
-                    ? List.of(new FormationStep.Wait("waiting for the founders " + String.join(", ", founders)
-                            + ". Start the missing ones. If they are permanently lost, erase the others' data "
-                            + "directories, restart their agents, and run: " + deleteRecord()))
+                    ? List.of(starting(agents, up).orElseGet(() -> withoutFounders(agents, unformed, founders)))
                     : steps;
         }
         if (agents.isEmpty()) {
@@ -182,13 +229,15 @@ public record FormationPlanner(int foundersWanted, String namespace) {
                 .filter(a -> a.agent().running() && a.state().isEmpty())
                 .findFirst();
         if (unseen.isPresent()) {
-            return List.of(new FormationStep.Wait("the agent on node "
-                    + unseen.get().agent().node() + " may already belong to a cluster, but cannot be reached: "
-                    + unseen.get().trouble().orElse("the agent has not been queried yet")
-                    + ". Check that no firewall blocks port "
-                    + unseen.get().agent().restPort()
-                    + ". If the machine is permanently off, run: kubectl delete node "
-                    + unseen.get().agent().node()));
+            String node = unseen.get().agent().node();
+            return List.of(new FormationStep.Wait(
+                    "the agent on node " + node + " may already belong to a cluster, but cannot be reached: "
+                            + unseen.get().trouble().orElse("the agent has not been queried yet")
+                            + ". Check that no firewall blocks port "
+                            + unseen.get().agent().restPort()
+                            + (up.contains(node)
+                                    ? ", unless the agent is still starting"
+                                    : ". If the machine is permanently off, run: kubectl delete node " + node)));
         }
         boolean enough = unformed.size() >= foundersWanted;
         Duration wait = unformed.size() == agents.size() ? SETTLE : NOT_STARTING;
@@ -197,6 +246,25 @@ public record FormationPlanner(int foundersWanted, String namespace) {
                     + " agents are ready to found a cluster; waiting for " + foundersWanted + " founders"));
         }
         return List.of(new FormationStep.Decide(founding(unformed, zones)));
+    }
+
+    private FormationStep withoutFounders(List<AgentSight> agents, List<AgentSight> unformed, List<String> founders) {
+        long present = agents.stream()
+                .filter(a -> a.clusterAddress().filter(founders::contains).isPresent())
+                .count();
+        String names = String.join(", ", founders);
+        if (present == 0 && !unformed.isEmpty()) {
+            return new FormationStep.Halt(
+                    "ClusterLost",
+                    "none of the founders " + names + " is reachable. If they are permanently off or erased, run: "
+                            + deleteRecord());
+        }
+        return new FormationStep.Wait(
+                present == founders.size()
+                        ? "the cluster is starting: " + names + " are founding it"
+                        : "waiting for the founders " + names
+                                + ". Start the missing ones. If they are permanently lost, erase the others' data "
+                                + "directories, restart their agents, and run: " + deleteRecord());
     }
 
     private Founding founding(List<AgentSight> unformed, Map<String, String> zones) {

@@ -156,7 +156,7 @@ public final class Recovery {
             return recovered(map, agents.to(agent.get()).recover(cluster), survivor);
         } catch (AgentCallException e) {
             if (e.status().orElse(HttpURLConnection.HTTP_UNAVAILABLE) < HttpURLConnection.HTTP_INTERNAL_ERROR) {
-                return refuse(map, cannotRecover(survivor, reason(e)));
+                return refuse(map, cannotRecover(survivor, String.valueOf(e.getMessage())));
             }
             // It may have been done. The call is idempotent.
             LOG.atWarn()
@@ -192,18 +192,12 @@ public final class Recovery {
             RecoveryPlan plan = agents.to(agent).recoveryPlan();
             return new Answer(agent, Optional.of(plan), Optional.ofNullable(plan.refusal()));
         } catch (AgentCallException e) {
-            return new Answer(agent, Optional.empty(), Optional.of(reason(e)));
+            return new Answer(agent, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));
         }
     }
 
     private static String cannotRecover(String node, String why) {
         return "node " + node + " cannot recover the cluster (" + why + ")";
-    }
-
-    private static String reason(AgentCallException e) {
-        return e.status().orElse(0) == HttpURLConnection.HTTP_NOT_FOUND
-                ? "the agent is older than 0.3.0 and does not support recovery; upgrade the agent first"
-                : String.valueOf(e.getMessage());
     }
 
     private boolean recovered(ConfigMap map, String cluster, String survivor) {

@@ -1,10 +1,10 @@
 package dev.quorumvip.operator.formation;
 
 import dev.quorumvip.api.MemberStatus;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Roster;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
@@ -26,17 +26,25 @@ public final class RosterPublisher extends Loop {
 
     private final ConfigMapFoundingStore store;
     private final Supplier<QuorumView> views;
+    private final Supplier<List<String>> recordedMembers;
     private final BooleanSupplier mandate;
     private Optional<Roster> published = Optional.empty();
-    private List<String> publishedMembers = List.of();
     private long refreshAt;
 
-    /** @param mandate whether no other replica can be leading */
+    /**
+     * @param recordedMembers the members in the ConfigMap as it was last read. A recreated one has none
+     * @param mandate whether no other replica can be leading
+     */
     public RosterPublisher(
-            ConfigMapFoundingStore store, Supplier<QuorumView> views, BooleanSupplier mandate, LongSupplier nanos) {
+            ConfigMapFoundingStore store,
+            Supplier<QuorumView> views,
+            Supplier<List<String>> recordedMembers,
+            BooleanSupplier mandate,
+            LongSupplier nanos) {
         super("roster-publisher", nanos);
         this.store = store;
         this.views = views;
+        this.recordedMembers = recordedMembers;
         this.mandate = mandate;
         this.refreshAt = nanos.getAsLong();
     }
@@ -47,11 +55,12 @@ public final class RosterPublisher extends Loop {
         long now = nanos.getAsLong();
         List<String> members =
                 view.members().values().stream().map(MemberStatus::address).toList();
-        boolean due = !view.roster().equals(published) || !members.equals(publishedMembers) || now - refreshAt >= 0;
+        boolean due = !view.roster().equals(published)
+                || (!members.isEmpty() && !members.equals(recordedMembers.get()))
+                || now - refreshAt >= 0;
         if (due && !view.equals(QuorumView.NOTHING) && mandate.getAsBoolean()) {
             try {
                 store.publish(view.roster(), members);
-                publishedMembers = members;
                 published = view.roster();
                 refreshAt = now + REFRESH.toNanos();
             } catch (KubernetesClientException e) {

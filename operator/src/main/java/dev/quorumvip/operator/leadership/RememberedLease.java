@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.leadership;
 
-import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;

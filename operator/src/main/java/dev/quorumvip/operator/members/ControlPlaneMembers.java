@@ -46,7 +46,7 @@ final class ControlPlaneMembers {
     }
 
     /** The labels that mark the member as one of the control plane; none for a worker. */
-    Map<String, String> labels(MemberStatus member, NodeFacts node) {
+    Map<String, String> labels(MemberStatus member, ObservedNode node) {
         if (isStaticPod(member)) {
             return Map.of(MemberLabels.CONTROL_PLANE, "true", STATIC_POD, "true");
         }

@@ -30,17 +30,18 @@ public final class NodeConditions {
     }
 
     /**
-     * The nodes with such a label for each list. That no load balancer is to use a node counts only where others are members:
+     * The members' nodes, with such a label for each list. That no load balancer is to use a node counts only where others are members:
      * kubeadm says so of control planes that are the only nodes, too.
      *
      * @param members their names, which are those of their nodes
      */
-    public static List<NodeFacts> labelled(
-            List<NodeFacts> nodes, Set<String> members, Collection<List<NodeExpression>> lists) {
+    public static List<ObservedNode> labelled(
+            List<ObservedNode> nodes, Set<String> members, Collection<List<NodeExpression>> lists) {
         boolean others = nodes.stream()
                 .filter(node -> members.contains(node.name()))
                 .anyMatch(node -> NodeExpression.NOT_EXCLUDED.isMetBy(node.labels()));
         return nodes.stream()
+                .filter(node -> members.contains(node.name()))
                 .map(node -> {
                     Map<String, String> labels = new TreeMap<>(node.labels());
                     lists.forEach(list -> labels.put(
@@ -48,7 +49,7 @@ public final class NodeConditions {
                             String.valueOf(list.stream()
                                     .filter(condition -> others || !condition.equals(NodeExpression.NOT_EXCLUDED))
                                     .allMatch(condition -> condition.isMetBy(node.labels())))));
-                    return new NodeFacts(node.name(), labels, node.leaving(), node.shutsDown(), node.cordoned());
+                    return new ObservedNode(node.name(), labels, node.leaving(), node.shutsDown(), node.cordoned());
                 })
                 .toList();
     }

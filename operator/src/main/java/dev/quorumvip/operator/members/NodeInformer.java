@@ -1,40 +1,27 @@
 package dev.quorumvip.operator.members;
 
+import dev.quorumvip.operator.runtime.Paging;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeAddress;
-import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Knows the nodes by an informer. With the API server gone it keeps to what it knew. */
+/** Watches the Nodes, and keeps a {@link NodeSummary} of each. Without the API server, it keeps the last known state. */
 public final class NodeInformer implements NodeSource, AutoCloseable {
-    /** Drains a node's member: {@code true} while the node is cordoned, {@code always} without a cordon too. */
-    public static final String DRAIN_ANNOTATION = "quorumvip.io/drain";
-
-    /**
-     * Set by cluster autoscalers, by the cloud's node controller, and by people for machines that are off. Each of them says
-     * that the machine goes, or is gone.
-     */
-    private static final Set<String> GOING = Set.of(
-            "node.kubernetes.io/out-of-service",
-            "node.cloudprovider.kubernetes.io/shutdown",
-            "ToBeDeletedByClusterAutoscaler",
-            "karpenter.sh/disrupted");
-
-    /** What a kubelet says of its node while the machine shuts down, since Kubernetes 1.21; beside other troubles, if it has any. */
-    private static final String SHUTTING_DOWN = "node is shutting down";
-
+    private final Map<String, NodeSummary> nodes = new ConcurrentHashMap<>();
     private final SharedIndexInformer<Node> informer;
 
     /** Knows nothing before it is started. */
     public NodeInformer(KubernetesClient client) {
-        informer = client.nodes().runnableInformer(0);
+        informer = client.nodes().withLimit(Paging.SIZE).runnableInformer(0).itemStore(new SummaryStore());
         informer.exceptionHandler((started, failure) -> true);
     }
 
@@ -44,29 +31,38 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
     }
 
     @Override
-    public List<NodeFacts> list() {
-        return informer.getStore().list().stream().map(NodeInformer::facts).toList();
+    public List<ObservedNode> list() {
+        return nodes.values().stream().map(NodeSummary::observed).toList();
     }
 
-    /** The addresses that each node says it has, by its name; host names among them. */
+    @Override
+    public Set<String> up() {
+        return names(node -> !node.unreachable());
+    }
+
+    /** The names of the Nodes whose condition NetworkUnavailable is True. */
+    public Set<String> networkUnavailable() {
+        return names(NodeSummary::networkUnavailable);
+    }
+
+    private Set<String> names(Predicate<NodeSummary> which) {
+        return nodes.values().stream()
+                .filter(which)
+                .map(node -> node.observed().name())
+                .collect(Collectors.toSet());
+    }
+
+    /** The addresses in each Node's status, including host names, by the Node's name. */
     public Map<String, List<String>> addresses() {
-        return informer.getStore().list().stream()
-                .collect(Collectors.toMap(node -> node.getMetadata().getName(), NodeInformer::addresses));
+        return nodes.values().stream()
+                .collect(Collectors.toMap(node -> node.observed().name(), NodeSummary::addresses));
     }
 
-    /** The networks of the Pods of all nodes, in an order that does not change. */
+    /** The Pod networks of all Nodes, sorted. */
     public List<String> podNetworks() {
-        return informer.getStore().list().stream()
-                .flatMap(node -> Stream.ofNullable(node.getSpec()))
-                .flatMap(spec -> spec.getPodCIDRs().stream())
+        return nodes.values().stream()
+                .flatMap(node -> node.podNetworks().stream())
                 .sorted()
-                .toList();
-    }
-
-    private static List<String> addresses(Node node) {
-        return Stream.ofNullable(node.getStatus())
-                .flatMap(status -> status.getAddresses().stream())
-                .map(NodeAddress::getAddress)
                 .toList();
     }
 
@@ -80,46 +76,32 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
         informer.close();
     }
 
-    static NodeFacts facts(Node node) {
-        Optional<String> leaving = leaving(node);
-        Optional<String> shutdown = shutdown(node).filter(why -> leaving.isEmpty());
-        return new NodeFacts(
-                node.getMetadata().getName(),
-                node.getMetadata().getLabels(),
-                leaving.or(() -> shutdown),
-                shutdown.isPresent(),
-                isCordoned(node));
-    }
-
-    private static boolean isCordoned(Node node) {
-        return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
-    }
-
-    private static Optional<String> leaving(Node node) {
-        if (node.getMetadata().getDeletionTimestamp() != null) {
-            return Optional.of("the node is being deleted");
+    /**
+     * Gives the informer only the name and version of each Node. An event handler could not make the summaries, because
+     * it may still be behind when the informer has synced, and missing Nodes count as deleted.
+     */
+    private final class SummaryStore extends BasicItemStore<Node> {
+        SummaryStore() {
+            super(Cache::metaNamespaceKeyFunc);
         }
-        if ("always".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
-            return Optional.of("the node has the annotation " + DRAIN_ANNOTATION + "=always");
-        }
-        if (isCordoned(node)
-                && "true".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
-            return Optional.of("the node is cordoned and has the annotation " + DRAIN_ANNOTATION);
-        }
-        return Stream.ofNullable(node.getSpec())
-                .flatMap(spec -> spec.getTaints().stream())
-                .map(Taint::getKey)
-                .filter(GOING::contains)
-                .findFirst()
-                .map(key -> "the node has the taint " + key);
-    }
 
-    private static Optional<String> shutdown(Node node) {
-        return Stream.ofNullable(node.getStatus())
-                .flatMap(status -> status.getConditions().stream())
-                .filter(c -> "Ready".equals(c.getType()) && "False".equals(c.getStatus()))
-                .filter(c -> c.getMessage() != null && c.getMessage().contains(SHUTTING_DOWN))
-                .findFirst()
-                .map(c -> "the node is shutting down");
+        @Override
+        public Node put(String key, Node node) {
+            nodes.put(key, NodeSummary.of(node));
+            return super.put(
+                    key,
+                    new NodeBuilder()
+                            .withNewMetadata()
+                            .withName(key)
+                            .withResourceVersion(node.getMetadata().getResourceVersion())
+                            .endMetadata()
+                            .build());
+        }
+
+        @Override
+        public Node remove(String key) {
+            nodes.remove(key);
+            return super.remove(key);
+        }
     }
 }

@@ -72,11 +72,11 @@ public final class NodeMembershipPlanner {
      */
     public List<MemberStep> next(
             Collection<MemberStatus> members,
-            Collection<NodeFacts> nodes,
+            Collection<ObservedNode> nodes,
             Collection<AgentPod> agents,
             Set<String> asked,
             long now) {
-        Map<String, NodeFacts> byName = nodes.stream().collect(Collectors.toMap(NodeFacts::name, n -> n));
+        Map<String, ObservedNode> byName = nodes.stream().collect(Collectors.toMap(ObservedNode::name, n -> n));
         Set<String> withPod = agents.stream().map(AgentPod::node).collect(Collectors.toSet());
         ControlPlaneMembers controlPlane = new ControlPlaneMembers(members, agents);
         List<MemberStep> steps = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class NodeMembershipPlanner {
      * holder while Kubernetes lacks the VirtualIP with the conditions.
      */
     private static Map<String, String> derived(
-            MemberStatus member, ControlPlaneMembers controlPlane, NodeFacts node, Set<String> asked) {
+            MemberStatus member, ControlPlaneMembers controlPlane, ObservedNode node, Set<String> asked) {
         Map<String, String> derived = new TreeMap<>(member.labels());
         derived.keySet()
                 .removeIf(name -> !NodeConditions.isLabel(name)
@@ -134,7 +134,7 @@ public final class NodeMembershipPlanner {
 
     private static void inStep(
             MemberStatus member,
-            NodeFacts node,
+            ObservedNode node,
             Set<String> asked,
             Map<String, String> derived,
             List<MemberStep> steps) {
@@ -173,7 +173,7 @@ public final class NodeMembershipPlanner {
         return Boolean.TRUE.equals(member.live());
     }
 
-    private static Map<String, String> wanted(NodeFacts node, List<String> names, boolean drainedWithNode) {
+    private static Map<String, String> wanted(ObservedNode node, List<String> names, boolean drainedWithNode) {
         Map<String, String> wanted = new TreeMap<>();
         names.forEach(name -> wanted.put(name, String.valueOf(node.labels().get(name))));
         wanted.put(NODE_LABEL, "true");

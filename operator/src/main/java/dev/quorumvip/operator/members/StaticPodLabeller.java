@@ -3,8 +3,8 @@ package dev.quorumvip.operator.members;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -26,7 +26,7 @@ public final class StaticPodLabeller extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(StaticPodLabeller.class);
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** The chart's DaemonSet avoids nodes with the first. Operators of earlier releases copy the second to the member. */
+    /** The chart's DaemonSet avoids nodes with the first. The second is copied to the member. */
     private static final Map<String, String> LABELS =
             Map.of(ControlPlaneMembers.STATIC_POD, "true", MemberLabels.CONTROL_PLANE, "true");
 

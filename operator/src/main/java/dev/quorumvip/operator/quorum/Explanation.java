@@ -3,7 +3,7 @@ package dev.quorumvip.operator.quorum;
 import dev.quorumvip.api.AdmissionStatus;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MembershipState;
-import dev.quorumvip.operator.failures.Cause;
+import dev.quorumvip.operator.runtime.Cause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
-import dev.quorumvip.operator.failures.Cause;
+import dev.quorumvip.operator.runtime.Cause;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -25,9 +25,8 @@ import java.util.stream.Collectors;
  * @param members the cluster's members, by name
  * @param roster which members vote; empty without a quorum
  * @param timings the failover timings that agents run with, each once
- * @param featureLevel what the cluster's agents can read of each other
  * @param agents what each agent said
- * @param findings the agents' findings, worst first; empty without a quorum, and from agents before 0.3.0
+ * @param findings the agents' findings, worst first; empty without a quorum
  * @param causes what keeps agents from serving; the most important first
  */
 public record QuorumView(
@@ -38,7 +37,6 @@ public record QuorumView(
         Map<String, MemberStatus> members,
         Optional<Roster> roster,
         List<TimingStatus> timings,
-        int featureLevel,
         List<AgentSight> agents,
         Optional<List<Finding>> findings,
         List<Cause> causes) {
@@ -51,7 +49,6 @@ public record QuorumView(
             Map.of(),
             Optional.empty(),
             List.of(),
-            1,
             List.of(),
             Optional.empty());
 
@@ -72,10 +69,9 @@ public record QuorumView(
             Map<String, MemberStatus> members,
             Optional<Roster> roster,
             List<TimingStatus> timings,
-            int featureLevel,
             List<AgentSight> agents,
             Optional<List<Finding>> findings) {
-        this(reach, detail, confirmedAt, vips, members, roster, timings, featureLevel, agents, findings, List.of());
+        this(reach, detail, confirmedAt, vips, members, roster, timings, agents, findings, List.of());
     }
 
     /** The text, followed by a line for each cause. */
@@ -121,7 +117,6 @@ public record QuorumView(
                 && members.equals(other.members)
                 && roster.equals(other.roster)
                 && findings.isPresent() == other.findings.isPresent()
-                && timings.equals(other.timings)
-                && featureLevel == other.featureLevel;
+                && timings.equals(other.timings);
     }
 }

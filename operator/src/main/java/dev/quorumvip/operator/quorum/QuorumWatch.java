@@ -11,8 +11,8 @@ import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
-import dev.quorumvip.operator.failures.Cause;
-import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.runtime.Cause;
+import dev.quorumvip.operator.runtime.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -57,6 +58,7 @@ public final class QuorumWatch extends Loop {
     private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
     private final Sightings sightings = new Sightings();
     private volatile Supplier<List<Cause>> causes = List::of;
+    private volatile BooleanSupplier founding = () -> false;
     private volatile QuorumView view = QuorumView.NOTHING;
     private volatile @Nullable AgentPod sourceAgent;
 
@@ -100,6 +102,11 @@ public final class QuorumWatch extends Loop {
     /** Adds these causes to each view. Their suppliers depend on this watch, so they cannot be given to its constructor. */
     public void explainWith(Supplier<List<Cause>> known) {
         causes = known;
+    }
+
+    /** Sets the test for a cluster that has never had a quorum, and so cannot have lost it. */
+    public void foundingWhile(BooleanSupplier test) {
+        founding = test;
     }
 
     /** Starts polling the agents. */
@@ -327,7 +334,6 @@ public final class QuorumWatch extends Loop {
                 confirmed ? members : Map.of(),
                 confirmed ? roster : Optional.empty(),
                 sightings.timings(),
-                sightings.featureLevel(),
                 sightings.all(),
                 confirmed ? findings : Optional.empty(),
                 Explanation.causes(causes.get(), sightings.all()));
@@ -371,7 +377,7 @@ public final class QuorumWatch extends Loop {
             return Reach.UNREACHABLE;
         }
         if (all.stream().anyMatch(sight -> sight.clusterId().isPresent())) {
-            return Reach.NO_QUORUM;
+            return confirmedAt.isEmpty() && founding.getAsBoolean() ? Reach.UNFORMED : Reach.NO_QUORUM;
         }
         boolean unformed = all.stream()
                 .flatMap(sight -> sight.state().stream())

@@ -4,7 +4,7 @@ package dev.quorumvip.operator.quorum;
 public enum Reach {
     /** No agent has a Pod. */
     NO_AGENTS,
-    /** Agents answer, but are in no cluster yet. */
+    /** Agents answer, but their cluster has not formed yet. */
     UNFORMED,
     /** No agent of the cluster answers. */
     UNREACHABLE,

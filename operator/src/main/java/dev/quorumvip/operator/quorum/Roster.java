@@ -37,7 +37,7 @@ public record Roster(List<String> voters, List<String> spares, List<String> drai
         return members.stream().filter(which).map(MemberStatus::name).sorted().toList();
     }
 
-    /** For agents before 0.3.0, which do not report the number. */
+    /** The number is optional in a status. */
     private static FailureTolerance estimate(List<MemberStatus> members) {
         List<MemberStatus> voters =
                 members.stream().filter(member -> member.role() == Role.VOTER).toList();

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** What each agent said last, and whom to ask next. Times are of a monotonic clock, in ns. */
 final class Sightings {
@@ -133,15 +132,6 @@ final class Sightings {
 
     List<String> clusters() {
         return all().stream().flatMap(s -> s.clusterId().stream()).distinct().toList();
-    }
-
-    /** The highest that any agent has told of, since it never falls. Agents of 0.1.0 do not tell it. */
-    int featureLevel() {
-        return all().stream()
-                .flatMap(s -> s.standing().stream())
-                .flatMap(s -> Stream.ofNullable(s.featureLevel()))
-                .max(Comparator.naturalOrder())
-                .orElse(1);
     }
 
     List<TimingStatus> timings() {

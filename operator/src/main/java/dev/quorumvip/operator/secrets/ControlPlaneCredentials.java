@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * The content of the Secret {@link ControlPlaneTrust#SECRET}: what the agents of a control plane and of the chart use now. See
- * docs/adr/0062-credentials-follow-one-secret.md.
+ * docs/adr/0024-control-plane.md.
  *
  * <pre>
  * After announce:          both CAs are trusted. The certificates and the cluster secret are the old ones.

@@ -1,9 +1,9 @@
 package dev.quorumvip.operator.secrets;
 
 import dev.quorumvip.files.WholeFile;
-import dev.quorumvip.operator.failures.Cause;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.runtime.Cause;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Reason;
 import dev.quorumvip.operator.secrets.Authority.Issued;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsRole;

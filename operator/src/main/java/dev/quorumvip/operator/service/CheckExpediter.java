@@ -57,7 +57,7 @@ final class CheckExpediter implements AutoCloseable {
                     agent.get().expedite(vip.get(), VirtualIPTemplate.LOCAL_ENDPOINTS);
                 }
             } catch (AgentCallException e) {
-                // Also if the node is not selected, or its agent is older than 0.5.0.
+                // Also if the node is not selected.
                 LOG.atDebug()
                         .addKeyValue("vip", vip.get())
                         .addKeyValue("node", node)

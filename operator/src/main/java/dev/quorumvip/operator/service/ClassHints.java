@@ -2,6 +2,8 @@ package dev.quorumvip.operator.service;
 
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
+import dev.quorumvip.operator.service.observe.MetadataKeys;
+import dev.quorumvip.operator.service.observe.ResourceReader;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +19,8 @@ final class ClassHints {
 
     private static final String HINT =
             "no load balancer has assigned an address to this Service. To use a VirtualIPPool, recreate the Service with spec.loadBalancerClass: "
-                    + Marks.CLASS + ". Alternatively, set the chart value services.withoutClass=true";
+                    + MetadataKeys.CLASS
+                    + ". Alternatively, a cluster administrator can set the chart value services.withoutClass=true";
 
     private final EventPoster poster;
     private final Set<String> hinted = new HashSet<>();
@@ -31,20 +34,27 @@ final class ClassHints {
         hinted.retainAll(
                 unserved.stream().map(service -> service.getMetadata().getUid()).collect(Collectors.toSet()));
         for (Service service : unserved) {
-            if (now.isAfter(Facts.made(service).plus(PATIENCE))
+            if (now.isAfter(ResourceReader.made(service).plus(PATIENCE))
                     && hinted.add(service.getMetadata().getUid())) {
-                poster.tell(
-                        service,
-                        new Notice(
-                                service.getMetadata().getName(),
-                                "class",
-                                false,
-                                "NoLoadBalancerClass",
-                                "Ignore",
-                                HINT,
-                                now));
+                poster.tell(service, hint(service, now));
             }
         }
         return hinted.size() < unserved.size();
+    }
+
+    private static Notice hint(Service service, Instant now) {
+        String name = service.getMetadata().getName();
+        String named = service.getSpec().getLoadBalancerClass();
+        return named == null
+                ? new Notice(name, "class", false, "NoLoadBalancerClass", "Ignore", HINT, now)
+                : new Notice(
+                        name,
+                        "class",
+                        true,
+                        "UnknownLoadBalancerClass",
+                        "Ignore",
+                        "no load balancer serves the class '" + named
+                                + "'. Recreate the Service with spec.loadBalancerClass: " + MetadataKeys.CLASS,
+                        now);
     }
 }

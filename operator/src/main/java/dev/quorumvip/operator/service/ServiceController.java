@@ -8,8 +8,28 @@ import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.events.EventPoster;
-import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.quorum.QuorumView;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.service.observe.ConflictHistory;
+import dev.quorumvip.operator.service.observe.EgressSources;
+import dev.quorumvip.operator.service.observe.EndpointNodes;
+import dev.quorumvip.operator.service.observe.ExternalAddresses;
+import dev.quorumvip.operator.service.observe.NodeView;
+import dev.quorumvip.operator.service.observe.Observation;
+import dev.quorumvip.operator.service.observe.ResourceReader;
+import dev.quorumvip.operator.service.observe.ServiceInformers;
+import dev.quorumvip.operator.service.observe.ServicePolicy;
+import dev.quorumvip.operator.service.observe.ServiceSnapshot;
+import dev.quorumvip.operator.service.plan.Debouncer;
+import dev.quorumvip.operator.service.plan.OutageWarnings;
+import dev.quorumvip.operator.service.plan.RestoreGuard;
+import dev.quorumvip.operator.service.plan.ServicePlanner;
+import dev.quorumvip.operator.service.plan.ServiceStep;
+import dev.quorumvip.operator.service.plan.SettingWarnings;
+import dev.quorumvip.operator.service.plan.SharingNotices;
+import dev.quorumvip.operator.service.plan.TemplateGuard;
+import dev.quorumvip.operator.service.write.PlanRunner;
+import dev.quorumvip.operator.service.write.ServiceWrites;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -25,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,23 +80,25 @@ public final class ServiceController extends Loop {
     private final MultiGauge free;
     private final Semaphore news = new Semaphore(1);
     private final Queue<VirtualIP> written = new ConcurrentLinkedQueue<>();
-    private final Supplier<Surroundings> surroundings;
+    private final Supplier<ExternalAddresses> surroundings;
     private final Supplier<List<String>> inside;
     private final BooleanSupplier mandate;
     private final PlanRunner runner;
-    private final Strangers strangers = new Strangers();
-    private final Backups backups = new Backups();
+    private final ConflictHistory strangers = new ConflictHistory();
+    private final RestoreGuard backups = new RestoreGuard();
     private final ClassHints hints;
+    private final VipUsers users;
+    private final Supplier<Set<String>> withoutNetwork;
     private final InstantSource wall;
     private final Supplier<QuorumView> view;
     private final AgentSwitchboard agents;
     private final EndpointNodes endpoints;
     private final CheckExpediter expediter;
-    private final Patience patience;
+    private final Debouncer patience;
     private final OutageWarnings outages;
     private AddressHistory history = AddressHistory.NONE;
     private boolean watching;
-    private Duration wait = PlanRunner.WITHOUT_CHANGE;
+    private Duration wait = Debouncer.IDLE;
 
     /**
      * Creates a controller without starting it.
@@ -84,6 +107,7 @@ public final class ServiceController extends Loop {
      * @param view the agents' state
      * @param surroundings the addresses that nodes and other VIPs use
      * @param inside the networks that are exempt from egress NAT, the most important first
+     * @param withoutNetwork the nodes that have the condition NetworkUnavailable
      * @param mandate whether no other replica can be leading
      * @param nanos a monotonic clock
      */
@@ -93,8 +117,9 @@ public final class ServiceController extends Loop {
             EventPoster poster,
             Supplier<QuorumView> view,
             AgentSwitchboard agents,
-            Supplier<Surroundings> surroundings,
+            Supplier<ExternalAddresses> surroundings,
             Supplier<List<String>> inside,
+            Supplier<Set<String>> withoutNetwork,
             BooleanSupplier mandate,
             LongSupplier nanos,
             InstantSource wall,
@@ -113,16 +138,27 @@ public final class ServiceController extends Loop {
         this.runner = new PlanRunner(client, policy, poster, mandate, nanos, wall, written::add, this::progressed);
         this.view = view;
         this.agents = agents;
-        this.patience = new Patience(nanos);
+        this.patience = new Debouncer(nanos);
         this.outages = new OutageWarnings(patience);
         this.expediter = new CheckExpediter(this::agentOn);
         this.endpoints = new EndpointNodes(client, wall.instant(), this::endpointsChanged);
         this.informers = new ServiceInformers(client, policy, endpoints, news::release);
-        poster.copyToServices(informers::users);
+        this.users = new VipUsers(poster);
+        this.withoutNetwork = withoutNetwork;
+        poster.copyTo(notice -> {
+            if (users.offer(notice)) {
+                news.release();
+            }
+        });
+    }
+
+    /** Starts a pass soon, after a change that none of the controller's informers reports. */
+    public void wake() {
+        news.release();
     }
 
     private void endpointsChanged(ServiceKey service, String node) {
-        informers.localVip(service).ifPresent(vip -> expediter.expedite(vip, node));
+        users.localVip(service).ifPresent(vip -> expediter.expedite(vip, node));
     }
 
     private Optional<AgentApi> agentOn(String node) {
@@ -180,10 +216,11 @@ public final class ServiceController extends Loop {
             ServiceStep.Tell warning = new ServiceStep.Tell(
                     true,
                     "RequestFailed",
-                    "the operator cannot watch VirtualIPPools, VirtualIPs or EndpointSlices, so it assigns no addresses."
-                            + " Apply the chart's CRDs and RBAC rules. The error: " + informers.failure());
+                    "the operator cannot watch VirtualIPPools, VirtualIPs, EndpointSlices or Namespaces, so it assigns no addresses."
+                            + " Ask a cluster administrator to apply the chart's CRDs and RBAC rules. The error: "
+                            + informers.failure());
             informers.sight().services().values().stream()
-                    .filter(service -> Facts.ingress(service).isEmpty())
+                    .filter(service -> ResourceReader.ingress(service).isEmpty())
                     .forEach(service -> runner.tell(service, warning));
         }
         patience.endPass();
@@ -191,7 +228,7 @@ public final class ServiceController extends Loop {
 
     /**
      * Waits briefly until the informer has seen every written VirtualIP. Returns false on a timeout, for example
-     * without an API server. A stale Service delays only its own steps ({@link WrittenServices}), and a write to a
+     * without an API server. A stale Service delays only its own steps ({@code WrittenServices}), and a write to a
      * stale pool is refused.
      */
     private boolean hasAllComeBack() throws InterruptedException {
@@ -222,27 +259,29 @@ public final class ServiceController extends Loop {
     /** Reconciles all Services. Returns the delay until the next pass if nothing changes. */
     private Duration look() throws InterruptedException {
         ServiceSnapshot sight = informers.sight();
-        Surroundings around = strangers.judged(surroundings.get(), nanos.getAsLong());
-        List<ServiceFacts> services = sight.services().values().stream()
-                .map(service ->
-                        Facts.of(service, policy.isWanted(service), sight.vips().keySet()))
-                .toList();
+        ExternalAddresses around = strangers.judged(surroundings.get(), nanos.getAsLong());
+        Observation observed = Observation.of(sight, policy);
+        users.update(observed.services(), sight);
         Map<String, Map<String, List<String>>> subnets = new HashMap<>();
-        NodeView nodes =
-                new NodeView(view.get(), endpoints::of, node -> subnets.computeIfAbsent(node, this::subnetsOf));
-        sight.pools().forEach((name, pool) -> history = history.restoring(name, Facts.usedAddresses(pool)));
+        NodeView nodes = new NodeView(
+                view.get(),
+                endpoints::of,
+                withoutNetwork.get(),
+                node -> subnets.computeIfAbsent(node, this::subnetsOf));
+        sight.pools().forEach((name, pool) -> history = history.restoring(name, ResourceReader.usedAddresses(pool)));
         ServicePlanner.Plan plan = ServicePlanner.plan(
-                services,
-                sight.pools().values().stream().map(Facts::of).toList(),
-                sight.vips().values().stream().map(Facts::of).toList(),
+                observed,
                 around,
                 policy,
-                EgressFacts.of(informers.slices(), inside.get()),
+                EgressSources.of(informers.slices(), inside.get()),
                 history,
                 new TemplateGuard(nodes, patience));
         history = plan.history();
         free.register(rows(plan.uses()), true);
-        ServicePlanner.Plan amended = outages.amend(backups.amend(plan, sight, wall.instant()), services, sight, nodes);
+        ServicePlanner.Plan amended = backups.amend(plan, observed.services(), sight, wall.instant());
+        amended = outages.amend(amended, observed.services(), sight, nodes);
+        amended = SettingWarnings.amend(amended, observed, sight, nodes);
+        amended = SharingNotices.amend(amended, observed, nodes);
         Duration again = Collections.min(List.of(patience.endPass(), runner.run(amended, sight)));
         boolean hintsDue = hints.post(informers.unserved(), wall.instant());
         // Only a later pass can tell whether a conflict persists.

@@ -4,7 +4,7 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.events.Notice;
-import dev.quorumvip.operator.failures.Cause;
+import dev.quorumvip.operator.runtime.Cause;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;

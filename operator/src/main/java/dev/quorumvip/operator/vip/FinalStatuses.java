@@ -1,7 +1,7 @@
 package dev.quorumvip.operator.vip;
 
 import dev.quorumvip.crd.VirtualIP;
-import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

@@ -21,9 +21,7 @@ final class Requests {
             return new Acceptance.Told();
         } catch (AgentCallException e) {
             String message = message(e);
-            // An agent may learn of a new feature level later than the operator does.
-            boolean lagging = e.field().equals(Optional.of(VipSpecs.OWNER_KIND));
-            return e.lasting() && !lagging && !e.hasReason(ProblemReason.PRECONDITION_FAILED)
+            return e.lasting() && !e.hasReason(ProblemReason.PRECONDITION_FAILED)
                     ? new Acceptance.Refused(e.reason().map(Requests::reason).orElse("Refused"), message)
                     : new Acceptance.Open(message);
         }

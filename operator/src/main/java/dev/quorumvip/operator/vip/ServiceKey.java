@@ -51,6 +51,11 @@ public record ServiceKey(String namespace, String name) implements Comparable<Se
         return new ServiceKey(namespace, "shared-" + hash(shared));
     }
 
+    /** Its name for a reader in a namespace: {@code name} in its own, and {@code namespace/name} elsewhere. */
+    public String relativeTo(String other) {
+        return namespace.equals(other) ? name : toString();
+    }
+
     @Override
     public int compareTo(ServiceKey other) {
         return toString().compareTo(other.toString());

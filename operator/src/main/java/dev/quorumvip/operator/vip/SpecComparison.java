@@ -2,11 +2,10 @@ package dev.quorumvip.operator.vip;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.DurationText;
-import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -78,12 +77,8 @@ final class SpecComparison {
     }
 
     private static String address(String text) {
-        int slash = text.indexOf('/');
-        if (slash < 0 || text.indexOf(':') < 0) {
-            return text;
-        }
         try {
-            return IpText.of(InetAddress.ofLiteral(text.substring(0, slash))) + text.substring(slash);
+            return Cidr.parse(text).toString();
         } catch (IllegalArgumentException e) {
             return text;
         }

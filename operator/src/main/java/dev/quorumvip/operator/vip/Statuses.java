@@ -291,7 +291,7 @@ final class Statuses {
 
     /** The agents' reasons why each member is not eligible; none if it is. */
     private static Map<String, List<Obstacle>> obstacles(VipStatus vip, Collection<MemberStatus> members) {
-        Map<String, Set<Obstacle>> reported = vip.obstaclesByNode(members);
+        Map<String, Set<Obstacle>> reported = vip.obstaclesByNode();
         Map<String, List<Obstacle>> byNode = new TreeMap<>();
         members.forEach(member -> byNode.put(
                 member.name(),
@@ -341,7 +341,7 @@ final class Statuses {
     /** The condition {@code Healthy}: the agents' findings about a VIP, its nodes and the cluster. */
     private static Word findings(VirtualIP vip, QuorumView view) {
         if (view.findings().isEmpty()) {
-            return Word.unknown("OlderAgents", "agents older than 0.3.0 do not report findings");
+            return Word.unknown("NotReported", "the agents have not reported their findings");
         }
         List<Finding> findings = view.findingsOf(vip.getMetadata().getName());
         if (findings.isEmpty()) {

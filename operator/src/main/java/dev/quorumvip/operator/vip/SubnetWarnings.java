@@ -104,7 +104,6 @@ final class SubnetWarnings {
         });
     }
 
-    /** Agents before 0.3.0 do not report their subnets. */
     private Map<String, List<String>> ask(AgentPod agent) {
         try {
             return agents.to(agent).subnets();

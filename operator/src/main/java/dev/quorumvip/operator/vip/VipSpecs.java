@@ -24,10 +24,7 @@ import java.util.Optional;
 final class VipSpecs {
     static final String OWNER_KIND = "ownerKind";
 
-    /** Below these feature levels, the field is omitted instead of refused. Otherwise Services would have no address. */
-    private static final Map<String, Integer> LEVELS = Map.of("ports", 2, "egress", 2, OWNER_KIND, 4);
-
-    /** Agents omit these defaults, and older ones do not know the fields. */
+    /** Agents omit these defaults. */
     private static final Map<String, String> OMITTED_DEFAULTS = Map.of("advertise", "layer2", "connections", "reset");
 
     /** Writes enums as agents do, and fails on a field that {@link VipSpec} does not have. */
@@ -51,8 +48,7 @@ final class VipSpecs {
         return owner.startsWith(OWNER_PREFIX);
     }
 
-    /** @param level the cluster's feature level */
-    static VipSpec of(VirtualIP vip, int level) {
+    static VipSpec of(VirtualIP vip) {
         ObjectMeta metadata = vip.getMetadata();
         VirtualIPSpec spec = vip.getSpec();
         ObjectNode json = JSON.valueToTree(spec);
@@ -70,14 +66,12 @@ final class VipSpecs {
         json.put("owner", owner(vip))
                 .put("ownerGeneration", metadata.getGeneration())
                 .put(OWNER_KIND, ofService ? "service" : "virtualip");
-        json.properties()
-                .removeIf(field -> level < LEVELS.getOrDefault(field.getKey(), 0)
-                        || field.getValue().asText().equals(OMITTED_DEFAULTS.get(field.getKey())));
+        json.properties().removeIf(field -> field.getValue().asText().equals(OMITTED_DEFAULTS.get(field.getKey())));
         removeUnset(json);
         return JSON.convertValue(json, VipSpec.class);
     }
 
-    /** Older agents refuse a field that they do not know, even if it is empty. */
+    /** Agents omit empty fields too, and the two definitions are compared. */
     private static void removeUnset(JsonNode json) {
         json.forEach(VipSpecs::removeUnset);
         if (json instanceof ObjectNode object) {

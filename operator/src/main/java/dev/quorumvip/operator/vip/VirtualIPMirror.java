@@ -6,17 +6,20 @@ import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
 import dev.quorumvip.operator.events.EventPoster;
-import dev.quorumvip.operator.failures.Reason;
-import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
+import dev.quorumvip.operator.runtime.Loop;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -35,6 +38,11 @@ public final class VirtualIPMirror extends Loop {
     private final AgentSwitchboard agents;
     private final VirtualIPReconciler cache;
     private final MoveRequests moves;
+    private final EventPoster poster;
+
+    /** The spec that each mirror last had in common with its VIP. */
+    private final Map<String, VirtualIPSpec> copied = new HashMap<>();
+
     private final boolean mayMove;
     private final InstantSource wall;
     private String trouble = "";
@@ -58,6 +66,7 @@ public final class VirtualIPMirror extends Loop {
         this.agents = agents;
         this.cache = cache;
         this.moves = new MoveRequests(poster, wall);
+        this.poster = poster;
         this.mayMove = mayMove;
         this.wall = wall;
     }
@@ -85,6 +94,7 @@ public final class VirtualIPMirror extends Loop {
         if (there.filter(ControlPlaneVips::isMirror)
                 .filter(mirror -> mirror.getFinalizers().isEmpty() && spec.equals(mirror.getSpec()))
                 .isPresent()) {
+            copied.put(vip.name(), spec);
             return;
         }
         VirtualIP mirror = new VirtualIP();
@@ -97,6 +107,17 @@ public final class VirtualIPMirror extends Loop {
                 .build());
         if (there.isPresent()) {
             client.resource(mirror).update();
+            if (spec.equals(copied.get(vip.name())) && !spec.equals(there.get().getSpec())) {
+                poster.tell(new Notice(
+                        vip.name(),
+                        "edit/" + there.get().getMetadata().getGeneration(),
+                        true,
+                        "EditReverted",
+                        "Revert",
+                        "this VirtualIP is a read-only copy. To change the VIP, run 'quorumvip vip edit " + vip.name()
+                                + "' on a control-plane machine",
+                        wall.instant()));
+            }
         } else {
             client.resource(mirror).create();
         }

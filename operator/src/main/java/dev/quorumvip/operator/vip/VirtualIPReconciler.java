@@ -11,12 +11,12 @@ import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
 import dev.quorumvip.operator.events.EventPoster;
-import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.members.NodeConditions;
 import dev.quorumvip.operator.members.NodeMembershipPlanner;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
 import dev.quorumvip.operator.quorum.Reach;
+import dev.quorumvip.operator.runtime.Reason;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -99,7 +99,6 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     private final InstantSource wall;
     private final Refusals refusals = new Refusals();
     private final MoveRequests moves;
-    private final InstalledDefinition definition;
     private final SubnetWarnings subnets;
     private final SimpleInboundEventSource<VirtualIP> told = new SimpleInboundEventSource<>("agents");
     private final Counter reconciled;
@@ -134,7 +133,6 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         this.poster = poster;
         this.nanos = nanos;
         this.wall = wall;
-        this.definition = new InstalledDefinition(nanos);
         this.subnets = new SubnetWarnings(agents, poster, wall);
         this.moves = new MoveRequests(poster, wall);
         this.reconciled = Counter.builder("quorumvip.operator.reconciles")
@@ -246,7 +244,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             // The resource must not replace that definition. It is a mirror, or is about to become one.
             return UpdateControl.noUpdate();
         }
-        VipSpec wanted = VipSpecs.of(vip, view.featureLevel());
+        VipSpec wanted = VipSpecs.of(vip);
         boolean programmed = view.vip(vip.getMetadata().getName())
                 .filter(status -> isProgrammed(status, vip, wanted))
                 .isPresent();
@@ -254,7 +252,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         if (programmed) {
             watch.source().map(agents::to).ifPresent(agent -> moves.carryOut(vip, agent, context.getClient()));
         }
-        VirtualIPStatus status = definition.fit(Statuses.of(vip, view, acceptance, programmed, wall.instant()));
+        VirtualIPStatus status = Statuses.of(vip, view, acceptance, programmed, wall.instant());
         subnets.check(vip, status.holder(), view);
         due.put(vip.getMetadata().getUid(), status);
         UpdateControl<VirtualIP> control = UpdateControl.noUpdate();
@@ -276,9 +274,9 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     }
 
     /**
-     * Completes a definition from before feature level 4. Its spec is the same, so no condition changes meanwhile.
+     * Completes a stored definition that lacks the owner's kind. Its spec is the same, so no condition changes meanwhile.
      *
-     * @return false if the agents already have the kind, or cannot read it yet
+     * @return false if the agents already have the kind
      */
     private boolean sendOwnerKind(String name, QuorumView view, VipSpec wanted) {
         String kind = wanted.ownerKind();
@@ -292,7 +290,10 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     @Override
     public ErrorStatusUpdateControl<VirtualIP> updateErrorStatus(
             VirtualIP vip, Context<VirtualIP> context, Exception failure) {
-        definition.failed(failure);
+        // Helm does not upgrade CRDs, and the API server refuses a whole status that has an unknown field.
+        if (String.valueOf(failure.getMessage()).contains("field not declared in schema")) {
+            LOG.warn("the VirtualIP CRD is older than the operator. Apply the chart's crds directory");
+        }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
 

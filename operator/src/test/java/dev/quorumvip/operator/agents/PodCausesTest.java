@@ -2,7 +2,7 @@ package dev.quorumvip.operator.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.operator.failures.Cause;
+import dev.quorumvip.operator.runtime.Cause;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

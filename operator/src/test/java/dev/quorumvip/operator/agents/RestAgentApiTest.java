@@ -19,8 +19,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The conditions of the operator's writes. */
 class RestAgentApiTest {
@@ -66,10 +64,9 @@ class RestAgentApiTest {
         assertThat(server.getRequestCount()).isOne();
     }
 
-    @ParameterizedTest
-    @CsvSource({"400, UNKNOWN_FIELD", "413, BODY_TOO_LARGE"})
-    void labelsWithoutTheConditionIfTheAgentCannotTakeIt(int status, ProblemReason reason) throws Exception {
-        refuse(status, reason);
+    @Test
+    void labelsWithoutTheConditionIfTheRequestIsTooLarge() throws Exception {
+        refuse(413, ProblemReason.BODY_TOO_LARGE);
         reply(202, "application/json", "{\"status\":\"ok\"}");
 
         api.label("n1", BEFORE, AFTER);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class AddressHistoryTest {
     private static Pool pool(String name, String range) {
-        return new Pool(name, List.of(AddressRange.parse(range)), true, Set.of(), Map.of());
+        return Pool.of(name, List.of(range), true, 0, new PoolAccess(Set.of(), Map.of(), false, Map.of(), false));
     }
 
     private static final List<Pool> LAN = List.of(pool("lan", "192.0.2.1-192.0.2.5"));

@@ -71,19 +71,14 @@ class AddressRangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "10.1",
-                "1",
-                "192.0.2",
-                "192.0.2.256",
-                "web",
-                "::ffff:192.0.2.1",
-                "fe80::1%eth0",
-                "192.0.2.1 "
-            })
+    @ValueSource(strings = {"", "10.1", "1", "192.0.2", "192.0.2.256", "web", "192.0.2.1 "})
     void takesNothingElseForAnAddress(String text) {
         assertThatThrownBy(() -> Address.parse(text)).hasMessage("'" + text + "' is not an IP address");
+    }
+
+    @Test
+    void saysWhatToWriteForAMappedOrScopedAddress() {
+        assertThatThrownBy(() -> Address.parse("::ffff:192.0.2.1")).hasMessageEndingWith("write 192.0.2.1");
+        assertThatThrownBy(() -> Address.parse("fe80::1%eth0")).hasMessageContaining("has a zone");
     }
 }

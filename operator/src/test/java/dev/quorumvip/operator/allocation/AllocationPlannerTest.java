@@ -25,11 +25,19 @@ class AllocationPlannerTest {
     private static final Pool SIX = pool("six", "2001:db8::/64");
 
     private static Pool pool(String name, String... ranges) {
-        return new Pool(name, Stream.of(ranges).map(AddressRange::parse).toList(), true, Set.of(), Map.of());
+        return Pool.of(name, List.of(ranges), true, 0, new PoolAccess(Set.of(), Map.of(), false, Map.of(), false));
+    }
+
+    private static Pool restricted(String name, String range, Set<String> namespaces, Map<String, String> selector) {
+        return Pool.of(name, List.of(range), true, 0, new PoolAccess(namespaces, Map.of(), false, selector, false));
+    }
+
+    private static Reservations reserving(Map<Address, String> nodes) {
+        return new Reservations(nodes, Map.of(), () -> List.of(AddressRange.network("192.0.2.0/24")));
     }
 
     private static Pool onRequest(Pool pool) {
-        return new Pool(pool.name(), pool.ranges(), false, pool.namespaces(), pool.selector());
+        return new Pool(pool.name(), pool.ranges(), pool.extent(), false, 0, pool.access());
     }
 
     private static Claim claim(String vip, String... addresses) {
@@ -88,7 +96,17 @@ class AllocationPlannerTest {
         }
 
         AllocationRequest done() {
-            return new AllocationRequest(vip, "default", labels, families, all, wished, pool, shown, List.of(), since);
+            return new AllocationRequest(
+                    vip,
+                    new Tenant("default", Map.of(), false),
+                    labels,
+                    families,
+                    all,
+                    wished,
+                    pool,
+                    shown,
+                    List.of(),
+                    since);
         }
     }
 
@@ -97,7 +115,7 @@ class AllocationPlannerTest {
     }
 
     private static AllocationPlanner.Plan plan(List<Pool> pools, List<Claim> claims, List<AllocationRequest> requests) {
-        return AllocationPlanner.plan(pools, claims, Map.of(), Set.of(), AddressHistory.NONE, requests);
+        return AllocationPlanner.plan(pools, claims, reserving(Map.of()), Set.of(), AddressHistory.NONE, requests);
     }
 
     private static Allocation answer(List<Pool> pools, List<Claim> claims, Asking asking) {
@@ -145,7 +163,7 @@ class AllocationPlannerTest {
 
     @Test
     void onlyTheNarrowerPoolAssignsAnAddressButNoneIsTakenAway() {
-        Pool reserved = new Pool("theirs", pool("", "192.0.2.1-192.0.2.2").ranges(), true, Set.of("b"), Map.of());
+        Pool reserved = restricted("theirs", "192.0.2.1-192.0.2.2", Set.of("b"), Map.of());
         List<Pool> pools = List.of(FOUR, reserved);
 
         assertGiven(answer(pools, List.of(), web()), "192.0.2.3");
@@ -288,8 +306,7 @@ class AllocationPlannerTest {
 
     @Test
     void explainsARefusedRequestAndKeepsTheCurrentAddress() {
-        List<Pool> pools =
-                List.of(FOUR, new Pool("theirs", pool("", "198.51.100.0/24").ranges(), true, Set.of("b"), Map.of()));
+        List<Pool> pools = List.of(FOUR, restricted("theirs", "198.51.100.0/24", Set.of("b"), Map.of()));
         List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("web", "192.0.2.2"));
 
         Allocation taken = answer(pools, claims, web().wishing("192.0.2.1"));
@@ -301,8 +318,8 @@ class AllocationPlannerTest {
                 "203.0.113.1 is not in any VirtualIPPool");
         assertRefused(
                 answer(pools, claims, web().wishing("192.0.2.0")),
-                Refusal.OUTSIDE_POOLS,
-                "192.0.2.0 is not in any VirtualIPPool");
+                Refusal.INVALID_WISH,
+                "192.0.2.0 is the network or broadcast address of a node's subnet");
         assertRefused(
                 answer(pools, claims, web().wishing("198.51.100.1")),
                 Refusal.POOL_NOT_ALLOWED,
@@ -348,7 +365,7 @@ class AllocationPlannerTest {
 
     @Test
     void prefersARestrictedPoolToAGeneralOne() {
-        Pool own = new Pool("zoo", pool("", "198.51.100.0/24").ranges(), true, Set.of(), Map.of("tier", "front"));
+        Pool own = restricted("zoo", "198.51.100.0/24", Set.of(), Map.of("tier", "front"));
 
         assertGiven(
                 answer(List.of(FOUR, own), List.of(), web().labels(Map.of("tier", "front", "app", "web"))),
@@ -456,14 +473,14 @@ class AllocationPlannerTest {
 
         for (List<Claim> claims : List.of(List.<Claim>of(), List.of(refused))) {
             AllocationPlanner.Plan plan = AllocationPlanner.plan(
-                    List.of(FOUR), claims, nodes, Set.of(), AddressHistory.NONE, List.of(web().done()));
+                    List.of(FOUR), claims, reserving(nodes), Set.of(), AddressHistory.NONE, List.of(web().done()));
             assertGiven(Objects.requireNonNull(plan.allocations().get("web")), "192.0.2.2");
         }
         assertRefused(
                 Objects.requireNonNull(AllocationPlanner.plan(
                                 List.of(FOUR),
                                 List.of(),
-                                nodes,
+                                reserving(nodes),
                                 Set.of(),
                                 AddressHistory.NONE,
                                 List.of(web().wishing("192.0.2.1").done()))

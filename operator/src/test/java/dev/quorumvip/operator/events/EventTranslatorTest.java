@@ -32,7 +32,7 @@ class EventTranslatorTest {
                 from,
                 to,
                 reason,
-                millis == null ? null : new TransitionTimes(0, 5L, 10, 20, millis),
+                millis == null ? null : new TransitionTimes(0, 5L, 10, 20, millis, 0L, millis),
                 null);
     }
 

@@ -9,13 +9,18 @@ import static dev.quorumvip.operator.Samples.standing;
 import static dev.quorumvip.operator.Samples.unformed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.api.QuorumStatus;
+import dev.quorumvip.operator.Samples;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.quorum.AgentSight;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FormationPlannerTest {
@@ -24,8 +29,11 @@ class FormationPlannerTest {
 
     private final FormationPlanner planner = new FormationPlanner(3, "vip");
 
+    /** The nodes that Kubernetes can reach. */
+    private Set<String> up = Set.of();
+
     private List<FormationStep> next(List<AgentSight> agents, Optional<Founding> known, Duration unchanged) {
-        return planner.next(agents, Map.of(), known, unchanged);
+        return planner.next(agents, Map.of(), up, known, unchanged);
     }
 
     @Test
@@ -82,6 +90,7 @@ class FormationPlannerTest {
         assertThat(planner.next(
                         List.of(unformed(1), unformed(2), unformed(3), unformed(4), unformed(5)),
                         zones,
+                        up,
                         Optional.empty(),
                         LONG))
                 .containsExactly(new FormationStep.Decide(
@@ -222,6 +231,75 @@ class FormationPlannerTest {
                 .allSatisfy(agents -> assertThat(next(agents, Optional.of(lost), LONG))
                         .singleElement()
                         .isInstanceOf(FormationStep.Halt.class));
+    }
+
+    @Test
+    void advisesNothingDestructiveWhileASilentAgentsNodeIsUp() {
+        Optional<Founding> chosen = Optional.of(new Founding(THREE, Optional.empty()));
+        List<AgentSight> slow = List.of(silent(1), silent(2), down(3), unformed(4));
+        List<AgentSight> partly = List.of(forming(1), silent(2), silent(3));
+        Map<List<AgentSight>, List<Optional<Founding>>> situations = Map.of(
+                slow, List.of(Optional.empty(), chosen, chosen.map(founding -> founding.as(CLUSTER))),
+                partly, List.of(chosen));
+
+        situations.forEach((agents, records) -> records.forEach(known -> {
+            up = Set.of();
+            assertThat(next(agents, known, LONG).toString()).contains("run: kubectl");
+            up = Set.of("n1", "n2", "n3", "n4");
+            assertThat(next(agents, known, LONG))
+                    .singleElement()
+                    .isInstanceOfSatisfying(
+                            FormationStep.Wait.class,
+                            wait -> assertThat(wait.why()).contains("starting").doesNotContain("kubectl"));
+        }));
+        assertThat(next(List.of(forming(1), forming(2), forming(3)), chosen, LONG)
+                        .toString())
+                .contains("the cluster is starting")
+                .doesNotContain("kubectl");
+    }
+
+    private static AgentSight cutOff(int number) {
+        return AgentSight.of(
+                agent(number),
+                new ClusterStanding(
+                        standing(number, CLUSTER, MembershipState.MEMBER, 0).node(),
+                        CLUSTER,
+                        MembershipState.MEMBER,
+                        new QuorumStatus(QuorumState.UNKNOWN, 5L),
+                        null,
+                        Samples.BALANCED,
+                        null,
+                        null,
+                        null));
+    }
+
+    private static AgentSight forming(int number) {
+        return AgentSight.of(agent(number), standing(number, null, MembershipState.FORMING, 0));
+    }
+
+    @Test
+    void membersAreLostOnlyIfTheirNodeIsDownOrTheirDataIsGone() {
+        Founding known = new Founding(THREE, Optional.of(CLUSTER), THREE);
+        Set<String> all = Set.of("n1", "n2", "n3");
+        List<AgentSight> silent = List.of(member(1, CLUSTER), silent(2), silent(3));
+
+        assertThat(FormationPlanner.hasLostMembers(silent, Set.of("n1"), known)).isTrue();
+        assertThat(FormationPlanner.hasLostMembers(List.of(member(1, CLUSTER), unformed(2), unformed(3)), all, known))
+                .isTrue();
+        assertThat(FormationPlanner.hasLostMembers(silent, Set.of("n1", "n2"), known))
+                .isFalse();
+        assertThat(FormationPlanner.hasLostMembers(
+                        List.of(member(1, CLUSTER), member(2, CLUSTER), member(3, CLUSTER)), all, known))
+                .isFalse();
+    }
+
+    @Test
+    void givesTheCurrentMembersToAnAgentWhoseMemberWasRemoved() {
+        List<AgentSight> agents = List.of(member(1, CLUSTER), cutOff(2), cutOff(3), unformed(4));
+
+        assertThat(FormationPlanner.returned(
+                        agents, List.of(member(1, Map.of(), false, true), member(2, Map.of(), false, false)), CLUSTER))
+                .containsExactly(new FormationStep.Join(agent(3), List.of("10.0.0.1:8800")));
     }
 
     @Test

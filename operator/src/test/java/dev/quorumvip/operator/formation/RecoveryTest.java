@@ -50,7 +50,6 @@ class RecoveryTest {
                 Map.of(),
                 Optional.empty(),
                 List.of(),
-                3,
                 List.of(sights),
                 Optional.empty());
         return new Recovery(store, agents, (about, notice) -> events.add(notice), () -> 0, InstantSource.system())

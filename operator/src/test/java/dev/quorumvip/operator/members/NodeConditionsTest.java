@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 
 class NodeConditionsTest {
     private static final String EXCLUDE = NodeExpression.NOT_EXCLUDED.key();
-    private static final NodeFacts PLAIN = new NodeFacts("worker", Map.of("disk", "ssd"), Optional.empty());
-    private static final NodeFacts EXCLUDED = new NodeFacts("cp", Map.of(EXCLUDE, ""), Optional.empty());
+    private static final ObservedNode PLAIN = new ObservedNode("worker", Map.of("disk", "ssd"), Optional.empty());
+    private static final ObservedNode EXCLUDED = new ObservedNode("cp", Map.of(EXCLUDE, ""), Optional.empty());
 
-    /** Whether each of the two nodes meets them, where these are members. */
+    /** Whether each member meets them. */
     private static List<String> met(Set<String> members, NodeExpression... conditions) {
         List<NodeExpression> list = List.of(conditions);
         return NodeConditions.labelled(List.of(PLAIN, EXCLUDED), members, Set.of(list)).stream()
@@ -41,6 +41,6 @@ class NodeConditionsTest {
     @Test
     void excludedNodesServeWhereNoOthersAreMembers() {
         assertThat(met(Set.of("worker", "cp"), NodeExpression.NOT_EXCLUDED)).containsExactly("true", "false");
-        assertThat(met(Set.of("cp"), NodeExpression.NOT_EXCLUDED)).containsExactly("true", "true");
+        assertThat(met(Set.of("cp"), NodeExpression.NOT_EXCLUDED)).containsExactly("true");
     }
 }

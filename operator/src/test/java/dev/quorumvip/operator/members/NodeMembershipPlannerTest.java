@@ -30,19 +30,20 @@ class NodeMembershipPlannerTest {
 
     private final NodeMembershipPlanner planner = new NodeMembershipPlanner();
 
-    private static NodeFacts node(int number) {
-        return new NodeFacts("n" + number, Map.of("zone", "a"), Optional.empty());
+    private static ObservedNode node(int number) {
+        return new ObservedNode("n" + number, Map.of("zone", "a"), Optional.empty());
     }
 
-    private static NodeFacts leaving(int number) {
-        return new NodeFacts("n" + number, Map.of("zone", "a"), Optional.of("the node is being deleted"));
+    private static ObservedNode leaving(int number) {
+        return new ObservedNode("n" + number, Map.of("zone", "a"), Optional.of("the node is being deleted"));
     }
 
     private static long at(Duration time) {
         return 1_000 + time.toNanos();
     }
 
-    private List<MemberStep> next(List<MemberStatus> members, List<NodeFacts> nodes, List<AgentPod> agents, long now) {
+    private List<MemberStep> next(
+            List<MemberStatus> members, List<ObservedNode> nodes, List<AgentPod> agents, long now) {
         return planner.next(members, nodes, agents, Set.of(), now);
     }
 
@@ -78,7 +79,7 @@ class NodeMembershipPlannerTest {
     })
     void besideStaticPodsNoLabelOfAWorkersNodeDecidesAboutVotes(String name, String value) {
         MemberStatus staticPod = member(1, with(CONTROL_PLANE, ControlPlaneMembers.STATIC_POD, "true"), false, true);
-        List<NodeFacts> nodes = List.of(node(1), labelled(2, name, value));
+        List<ObservedNode> nodes = List.of(node(1), labelled(2, name, value));
         List<AgentPod> mirror = List.of(new AgentPod("n1", "10.0.0.1", 9900, true, true), agent(2));
 
         for (List<AgentPod> pods : List.of(mirror, List.of(agent(2)))) {
@@ -100,7 +101,7 @@ class NodeMembershipPlannerTest {
                         BOTH,
                         0))
                 .containsExactly(new MemberStep.Label("n1", CONTROL_PLANE, List.of()));
-        for (NodeFacts worker : List.of(node(1), labelled(1, MemberLabels.CONTROL_PLANE, "false"))) {
+        for (ObservedNode worker : List.of(node(1), labelled(1, MemberLabels.CONTROL_PLANE, "false"))) {
             assertThat(next(server, List.of(worker), BOTH, 0))
                     .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
         }
@@ -128,7 +129,7 @@ class NodeMembershipPlannerTest {
 
     @Test
     void labelsAMemberWhileItsNodeIsCordonedAndDoesNotDrainIt() {
-        NodeFacts cordoned = new NodeFacts("n1", Map.of("zone", "a"), Optional.empty(), false, true);
+        ObservedNode cordoned = new ObservedNode("n1", Map.of("zone", "a"), Optional.empty(), false, true);
         Map<String, String> labels = with(MARKED, MemberLabels.CORDONED, "true");
 
         assertThat(next(List.of(member(1, MARKED, false, true)), List.of(cordoned), BOTH, 0))
@@ -137,8 +138,8 @@ class NodeMembershipPlannerTest {
                 .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
     }
 
-    private static NodeFacts labelled(int number, String name, String value) {
-        return new NodeFacts("n" + number, Map.of("zone", "a", name, value), Optional.empty());
+    private static ObservedNode labelled(int number, String name, String value) {
+        return new ObservedNode("n" + number, Map.of("zone", "a", name, value), Optional.empty());
     }
 
     private static Map<String, String> with(Map<String, String> labels, String name, String value) {
@@ -188,7 +189,7 @@ class NodeMembershipPlannerTest {
 
     @Test
     void marksADrainForAShutdownSoThatTheMemberKeepsItsVote() {
-        NodeFacts shuttingDown = new NodeFacts("n1", Map.of("zone", "a"), Optional.of("off"), true, false);
+        ObservedNode shuttingDown = new ObservedNode("n1", Map.of("zone", "a"), Optional.of("off"), true, false);
 
         assertThat(next(List.of(member(1, MARKED, false, true)), List.of(shuttingDown), BOTH, 0))
                 .containsExactly(
@@ -281,7 +282,7 @@ class NodeMembershipPlannerTest {
         many.put("zone", "a");
         assertThat(planner.next(
                         List.of(member(1, Map.of(), false, true)),
-                        List.of(new NodeFacts("n1", many, Optional.empty())),
+                        List.of(new ObservedNode("n1", many, Optional.empty())),
                         BOTH,
                         Set.of("zone"),
                         0))

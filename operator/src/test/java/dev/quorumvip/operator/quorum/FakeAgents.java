@@ -49,7 +49,6 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final List<String> asked = new CopyOnWriteArrayList<>();
     public final Map<String, VipSpec> sent = new ConcurrentHashMap<>();
     public volatile int leader = 1;
-    public volatile int featureLevel = 1;
 
     /** Whether every write with a condition gets status 412. */
     public volatile boolean changedMeanwhile;
@@ -145,7 +144,7 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             ClusterStanding plain = Samples.standing(
                     number, cluster, cluster == null ? MembershipState.UNFORMED : MembershipState.MEMBER, leader);
             return new ClusterStanding(
-                    plain.node(), cluster, plain.state(), quorum(), plain.leader(), plain.timing(), featureLevel);
+                    plain.node(), cluster, plain.state(), quorum(), plain.leader(), plain.timing(), 5, null, null);
         }
 
         @Override
@@ -165,7 +164,10 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
                     RebalanceStatus.OFF,
                     List.copyOf(vips.values()),
                     List.copyOf(members.values()),
-                    List.of());
+                    List.of(),
+                    null,
+                    null,
+                    null);
         }
 
         @Override

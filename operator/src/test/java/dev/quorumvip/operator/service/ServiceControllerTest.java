@@ -13,6 +13,9 @@ import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.agents.AgentConnections;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.quorum.QuorumView;
+import dev.quorumvip.operator.service.observe.ExternalAddresses;
+import dev.quorumvip.operator.service.observe.MetadataKeys;
+import dev.quorumvip.operator.service.observe.ServicePolicy;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -35,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -114,8 +118,9 @@ class ServiceControllerTest {
                 poster,
                 () -> QuorumView.NOTHING,
                 new AgentConnections(LIMIT, Optional.empty()),
-                () -> new Surroundings(Map.of(), List.of(), Map.of()),
+                () -> new ExternalAddresses(Map.of(), List.of(), Map.of()),
                 () -> List.of("10.244.0.0/24"),
+                Set::of,
                 mandate::get,
                 () -> nanos.getAsLong(),
                 InstantSource.system(),
@@ -194,7 +199,7 @@ class ServiceControllerTest {
         awaitShown("web", "192.0.2.1");
 
         Service web = resource("web").get();
-        assertThat(web.getMetadata().getFinalizers()).containsExactly(Marks.FINALIZER);
+        assertThat(web.getMetadata().getFinalizers()).containsExactly(MetadataKeys.FINALIZER);
         assertThat(web.getStatus().getLoadBalancer().getIngress().getFirst().getIpMode())
                 .isEqualTo("VIP");
         VirtualIP vip = client.resources(VirtualIP.class).withName(VIP).get();

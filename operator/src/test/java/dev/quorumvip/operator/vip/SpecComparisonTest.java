@@ -31,7 +31,7 @@ class SpecComparisonTest {
 
     private static boolean isTheSameAs(String told) throws IOException {
         return SpecComparison.isSame(
-                VipSpecs.of(Samples.virtualIp("web", SPEC), 2),
+                VipSpecs.of(Samples.virtualIp("web", SPEC)),
                 Json.read(told.getBytes(StandardCharsets.UTF_8), VipSpec.class));
     }
 

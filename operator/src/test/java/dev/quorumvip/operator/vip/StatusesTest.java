@@ -25,9 +25,9 @@ import dev.quorumvip.crd.NodeStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
-import dev.quorumvip.operator.failures.Cause;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
+import dev.quorumvip.operator.runtime.Cause;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
@@ -227,7 +227,7 @@ class StatusesTest {
                         .getMessage())
                 .isEqualTo("CRITICAL [web] web stays on n1. Next step: repair it\nWARNING [n2] eth0 is down");
         assertThat(said(found(List.of(ofAnother, note)), ConditionType.HEALTHY)).isEqualTo("True NoFindings");
-        assertThat(said(of(confirmed(TWO), ACCEPTED), ConditionType.HEALTHY)).isEqualTo("Unknown OlderAgents");
+        assertThat(said(of(confirmed(TWO), ACCEPTED), ConditionType.HEALTHY)).isEqualTo("Unknown NotReported");
     }
 
     @Test
@@ -251,7 +251,6 @@ class StatusesTest {
                 v.members(),
                 v.roster(),
                 v.timings(),
-                v.featureLevel(),
                 v.agents(),
                 v.findings(),
                 List.of(Cause.note("the cause")));
@@ -271,7 +270,6 @@ class StatusesTest {
                         v.members(),
                         v.roster(),
                         v.timings(),
-                        v.featureLevel(),
                         v.agents(),
                         Optional.of(findings)),
                 ACCEPTED);
@@ -291,7 +289,8 @@ class StatusesTest {
                 List.of(),
                 null,
                 List.of(),
-                new VipTransition("n1", "n2", "SESSION_EXPIRED", NOON, 31L, new TransitionTimes(0, 9L, 14, 29, 31L)),
+                new VipTransition(
+                        "n1", "n2", "SESSION_EXPIRED", NOON, 31L, new TransitionTimes(0, 9L, 14, 29, 31L, null, null)),
                 4);
 
         assertThat(of(confirmed(TWO, moved), ACCEPTED).lastTransition())
@@ -302,6 +301,7 @@ class StatusesTest {
                         NOON.minusMillis(9),
                         NOON.plusMillis(20),
                         NOON.plusMillis(22),
-                        31L));
+                        31L,
+                        null));
     }
 }

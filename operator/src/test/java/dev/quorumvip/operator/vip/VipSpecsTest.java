@@ -40,7 +40,7 @@ class VipSpecsTest {
 
     @Test
     void tellsAgentsEveryFieldInTheirOwnWords() throws IOException {
-        assertThat(json(VipSpecs.of(virtualIp("web", EVERYTHING), 2))).isEqualTo(new ObjectMapper().readTree("""
+        assertThat(json(VipSpecs.of(virtualIp("web", EVERYTHING)))).isEqualTo(new ObjectMapper().readTree("""
                         {"addresses":["192.0.2.5/24","2001:db8::5/64"],"interface":"eth*",
                          "nodeSelector":{"zone":"a"},"priorities":{"n1":101,"n2":102},
                          "preemption":{"mode":"delayed","delay":"30s"},
@@ -55,7 +55,7 @@ class VipSpecsTest {
                             "startDelay":"0s"}],
                          "ifNoneHealthy":"stay","announcement":{"count":3,"interval":"50ms","refresh":"5s"},
                          "conflictPolicy":"report","failoverProfile":"balanced","onQuorumLoss":"keep","paused":true,
-                         "lockDelay":"3s","owner":"kubernetes/uid-of-web","ownerGeneration":1,
+                         "lockDelay":"3s","owner":"kubernetes/uid-of-web","ownerGeneration":1,"ownerKind":"virtualip",
                          "gateway":"192.0.2.1,fe80::1","ports":["443/TCP","53/UDP"],
                          "egress":{"from":["10.244.1.7"],"except":["10.244.0.0/16"]}}
                         """));
@@ -63,11 +63,10 @@ class VipSpecsTest {
 
     @Test
     void tellsAgentsOfAdvertisingAndConnectionsUnlessTheyAreTheDefault() {
-        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Route, connections: Keep}"), 3))
+        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Route, connections: Keep}")))
                 .extracting("advertise", "connections")
                 .containsExactly("route", "keep");
-        assertThat(VipSpecs.of(
-                        virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Layer2, connections: Reset}"), 2))
+        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Layer2, connections: Reset}")))
                 .extracting("advertise", "connections")
                 .containsOnlyNulls();
     }
@@ -78,7 +77,7 @@ class VipSpecsTest {
                 {addresses: [192.0.2.5/24], healthChecks: [
                   {name: dns, listening: {port: 53, protocol: UDP}, interval: 100ms, failureThreshold: 1},
                   {name: proxy, process: {name: haproxy}, retryInterval: 50ms}]}""";
-        assertThat(json(VipSpecs.of(virtualIp("web", spec), 3)).path("healthChecks"))
+        assertThat(json(VipSpecs.of(virtualIp("web", spec))).path("healthChecks"))
                 .isEqualTo(new ObjectMapper().readTree("""
                         [{"name":"dns","listening":{"port":53,"protocol":"udp"},"interval":"100ms","failures":1,
                           "successes":2,"startDelay":"0s"},
@@ -87,24 +86,17 @@ class VipSpecsTest {
     }
 
     @Test
-    void agentsThatCannotReadPortsAndEgressAreNotToldOfThem() {
-        assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
-        assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();
-    }
-
-    @Test
-    void saysFromLevelFourWhetherAVipBelongsToAService() {
+    void saysWhetherAVipBelongsToAService() {
         ServiceKey service = new ServiceKey("shop", "web");
         VirtualIP made = virtualIp(service.vip(), "{addresses: [192.0.2.5/24]}");
         VirtualIP copied = virtualIp("db-2027010300", "{addresses: [192.0.2.6/24]}");
-        assertThat(VipSpecs.of(made, 4).ownerKind()).isEqualTo("virtualip");
+        assertThat(VipSpecs.of(made).ownerKind()).isEqualTo("virtualip");
 
         made.getMetadata().setLabels(service.labels());
         copied.getMetadata().setLabels(service.labels());
 
-        assertThat(VipSpecs.of(made, 4).ownerKind()).isEqualTo("service");
-        assertThat(VipSpecs.of(copied, 4).ownerKind()).isEqualTo("virtualip");
-        assertThat(VipSpecs.of(made, 3).ownerKind()).isNull();
+        assertThat(VipSpecs.of(made).ownerKind()).isEqualTo("service");
+        assertThat(VipSpecs.of(copied).ownerKind()).isEqualTo("virtualip");
     }
 
     @Test
@@ -112,7 +104,7 @@ class VipSpecsTest {
         VirtualIP vip = virtualIp("web", """
                 {addresses: [192.0.2.5/24], nodeSelector: {edge: ''}, nodeExpressions: [{key: zone, operator: Exists}],
                  failover: {leaseDuration: 1s, renewInterval: 100ms}, ports: []}""");
-        VipSpec spec = VipSpecs.of(vip, 4);
+        VipSpec spec = VipSpecs.of(vip);
 
         assertThat(spec.nodeSelector())
                 .isEqualTo(Map.of("edge", "", NodeConditions.label(vip.getSpec().nodeExpressions()), "true"));
@@ -132,7 +124,7 @@ class VipSpecsTest {
 
     @Test
     void prefersTheFirstNodeMostAndEveryNamedOneToTheOthers() {
-        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/24], preferredNodes: [c, a, b]}"), 2)
+        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/24], preferredNodes: [c, a, b]}"))
                         .priorities())
                 .containsEntry("c", 103)
                 .containsEntry("a", 102)

@@ -6,8 +6,10 @@ import static dev.quorumvip.operator.Samples.told;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -42,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,7 @@ class VirtualIPReconcilerTest {
     private final FakeAgents agents = new FakeAgents(3);
     private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     private final AtomicLong skipped = new AtomicLong();
+    private @Nullable String storedOwnerKind = "virtualip";
     private QuorumWatch watch;
     private EventPoster poster;
     private Operator operator;
@@ -143,7 +147,8 @@ class VirtualIPReconcilerTest {
                         "web",
                         1,
                         plain.addresses(),
-                        Samples.spec("kubernetes/" + there.getMetadata().getUid(), generation, Map.of()),
+                        withOwnerKind(
+                                Samples.spec("kubernetes/" + there.getMetadata().getUid(), generation, Map.of())),
                         plain.state(),
                         plain.holder(),
                         false,
@@ -154,6 +159,12 @@ class VirtualIPReconcilerTest {
                         1));
         agents.tell(new ClusterEvent(
                 "9-0", Samples.NOON, EventType.VIP_DEFINED, "web", null, null, null, null, null, null));
+    }
+
+    private VipSpec withOwnerKind(VipSpec spec) {
+        return Json.mapper()
+                .convertValue(
+                        Json.mapper().<ObjectNode>valueToTree(spec).put("ownerKind", storedOwnerKind), VipSpec.class);
     }
 
     private String condition(String type) {
@@ -187,15 +198,15 @@ class VirtualIPReconcilerTest {
     }
 
     @Test
-    void addsTheOwnersKindWhenTheLevelRises() {
+    void addsTheOwnersKindToAStoredDefinition() {
         create("{addresses: [192.0.2.5/24]}");
         await().atMost(LIMIT).until(() -> agents.sent.containsKey("web"));
+
+        storedOwnerKind = null;
         agentsHave(VipState.HELD, "n1");
+
         awaitCondition(ConditionType.PROGRAMMED, "True Programmed");
-        assertThat(agents.sent.values()).extracting(VipSpec::ownerKind).containsOnlyNulls();
-
-        agents.featureLevel = 4;
-
+        agents.sent.clear();
         await().atMost(LIMIT)
                 .until(() -> agents.sent.values().stream().anyMatch(spec -> "virtualip".equals(spec.ownerKind())));
     }

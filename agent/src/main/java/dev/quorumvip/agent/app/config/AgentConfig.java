@@ -37,7 +37,7 @@ import org.slf4j.event.Level;
  * @param zoneLabel the label that identifies a member's zone; voters are spread across zones
  * @param maxVoters the maximum number of voters while this node leads; odd, 1 to 7
  * @param drainOnStop whether a stop counts as a drain while this node leads
- * @param downgradeWindow how long a downgrade remains possible after any member restarts, while this node leads
+ * @param downgradeWindow how long a downgrade remains possible after the last member was upgraded, while this node leads
  * @param allowedCommands the commands that health checks may run
  * @param foundingVips the initial VIPs of a cluster that this agent founds
  * @param hooks the programs to run when this machine acquires or loses a VIP, by VIP name

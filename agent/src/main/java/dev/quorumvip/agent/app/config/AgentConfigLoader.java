@@ -42,7 +42,11 @@ public final class AgentConfigLoader {
     public LoadedConfig load(ConfigFlags flags) throws AgentConfigException {
         ConfigInspection seen = inspect(flags);
         List<ConfigProblem> problems = new ArrayList<>(seen.problems());
-        for (ConfigKey key : seen.missing()) {
+        // A file that cannot be read may well have the required settings.
+        boolean unread = problems.stream()
+                .anyMatch(problem ->
+                        problem.key().equals("config") && problem.fileError().isPresent());
+        for (ConfigKey key : unread ? List.<ConfigKey>of() : seen.missing()) {
             problems.add(new ConfigProblem(
                     key.yaml(),
                     new ConfigSource.Default(),

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.files.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ public final class ClusterSecret {
      */
     static boolean hasMoreBytesThanLetters(Path file) {
         try {
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = SmallFile.read(file);
             byte[] letters = SavedText.decode(content).getBytes(StandardCharsets.UTF_8);
             return letters.length < content.length && new String(letters, StandardCharsets.UTF_8).matches("[\\s!-~]*");
         } catch (IOException e) {

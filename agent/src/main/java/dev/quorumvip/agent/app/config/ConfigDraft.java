@@ -26,7 +26,7 @@ public final class ConfigDraft {
     /** What an agent, or {@code apply}, would find wrong with the text of a file; settings that are missing do not count. */
     public static List<String> problemsOf(String name, String text) {
         List<ConfigProblem> problems = new ArrayList<>();
-        new YamlSettings(Path.of(name), new EnumMap<>(ConfigKey.class), problems).readForApply(text);
+        new YamlSettings(Path.of(name), new EnumMap<>(ConfigKey.class), problems).read(text);
         return problems.stream()
                 .map(problem -> name + ": " + problem.key() + ": " + problem.reason())
                 .toList();

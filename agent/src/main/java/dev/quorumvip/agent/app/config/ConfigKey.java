@@ -21,10 +21,9 @@ public enum ConfigKey {
             "Address on which the REST API listens. Use :9900 to listen on all addresses of this machine. Default: 127.0.0.1:9900"),
     HTTP_ACCESS(
             "WHO",
-            "Who can make changes through the REST API when TLS is off. The setting also controls who can read the "
-                    + "HTTP headers of health checks. 'admins' allows only these local users: root, the agent's "
-                    + "user and members of the group quorumvip. 'anyone' allows every client. The commands 'init' "
-                    + "and 'join' set this option to 'admins'. Default: anyone"),
+            "Who can make changes through the REST API when TLS is off, and read the headers, queries and arguments of "
+                    + "health checks. 'admins' allows only these local users: root, the user who started the agent, "
+                    + "and members of the group quorumvip. 'anyone' allows every client. Default: admins"),
     IFACE(
             "IF",
             "Default network interface for VIPs. 'auto' selects the interface that has the --bind-cluster address. 'none' makes this node a witness, which votes but holds no VIPs. A witness needs no Linux capabilities. Required."),
@@ -54,7 +53,7 @@ public enum ConfigKey {
             "Treat a stopping agent as drained, so that the last machine keeps serving when you stop the others one by one. The cluster then cannot start without that machine. Use the same value on all agents. Default: false"),
     DOWNGRADE_WINDOW(
             "TIME",
-            "How long a downgrade remains possible after an upgrade. The time is counted from the last restart of any member. New features are enabled only after this time. Use the same value on all agents. Default: 5m"),
+            "How long a downgrade remains possible after an upgrade. The time is counted from the upgrade of the last member. New features are enabled only after this time, or after 'quorumvip finish-upgrade'. Use the same value on all agents. Default: 24h"),
     ALLOW_EXEC_CHECKS(
             "true|false",
             "Allow health checks to run any program. Anyone who can define a VIP can then run programs as the agent's user. It is safer to list the permitted commands under allowed-check-commands in the configuration file. Default: false"),
@@ -80,9 +79,8 @@ public enum ConfigKey {
     KERNEL_FENCE(
             "MODE",
             "Whether to use the kernel fence, which blocks a VIP's traffic with nftables when the lease expires. "
-                    + "Without the fence, failover takes longer. 'auto' uses nftables if it is available. "
-                    + "'required' prevents the agent from starting without nftables. 'off' disables the kernel "
-                    + "fence. Default: auto"),
+                    + "If the fence cannot be armed, 'auto' runs the agent without VIPs and retries, and 'required' "
+                    + "exits. 'off' holds VIPs without the fence, which is slower and less safe. Default: auto"),
     BGP_PEERS(
             "IP[,...]",
             "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. A link-local address may name its interface, as in fe80::1%%eth1, and fe80::%%eth1 is any router on eth1. 'none' disables this check. Default: any router"),

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -32,8 +33,8 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("'" + text + "' has no host: write 127.0.0.1:" + text + ", or :" + text
                     + " to listen on all addresses");
         }
-        if (parts.bracketed() || host.matches("[0-9.]+")) {
-            return new HostPort(AddressSyntax.address(host).getHostAddress(), parts.port());
+        if (parts.bracketed() || IpText.looksLikeAddress(host)) {
+            return new HostPort(IpText.parse(host).getHostAddress(), parts.port());
         }
         if (!AddressSyntax.isHostName(host)) {
             throw new IllegalArgumentException("'" + host + "' is neither a host name nor an IP address");

@@ -4,7 +4,7 @@ package dev.quorumvip.agent.app.config;
 public enum HttpAccess {
     /** Every client that reaches the port. */
     ANYONE,
-    /** Root, the agent's user and the members of {@link #GROUP}, on this machine. Others may read. */
+    /** Root, the user who started the agent and the members of {@link #GROUP}, on this machine. Others may read. */
     ADMINS;
 
     public static final String GROUP = "quorumvip";

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.app.config;
 
 /** What to do about the fence that keeps lease deadlines in the kernel, to the millisecond. */
 public enum KernelFenceMode {
-    /** Arm it if that can be done; else say so, and have the voters wait longer. */
+    /** Arm it. Until that succeeds, hold no VIPs. */
     AUTO,
 
     /** Do not start without it. */

@@ -6,50 +6,85 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.DataDirectory.Whereabouts;
 import dev.quorumvip.agent.storage.StorageException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** What the addresses of this agent and of others have to do with each other. */
 final class PeerRules {
+    /** How long a member waits for all names together. The name server may be behind one of its own VIPs. */
+    private static final Duration LOOKUPS = Duration.ofSeconds(3);
+
+    /** Enough for a name in /etc/hosts, after other names have used up {@link #LOOKUPS}. */
+    private static final Duration SHORTEST_LOOKUP = Duration.ofMillis(300);
 
     private final SettingReader reader;
+    private final PeerNames resolver;
     private final PeerNames names;
-    private final BooleanSupplier joined;
+    private final Supplier<Optional<Whereabouts>> member;
+    private Duration lookupsLeft = LOOKUPS;
 
-    /** @param joined whether this agent is in a cluster already, and so starts even if its peers' names do not resolve */
-    PeerRules(SettingReader reader, PeerNames names, BooleanSupplier joined) {
+    /** @param member the stored addresses if this agent is in a cluster already, and so starts even if no name resolves */
+    PeerRules(SettingReader reader, PeerNames resolver, Supplier<Optional<Whereabouts>> member) {
         this.reader = reader;
+        this.resolver = resolver;
+        this.member = member;
         Map<String, List<InetAddress>> known = new HashMap<>();
-        this.names = new PeerNames(name -> known.computeIfAbsent(name, names.lookup()));
-        this.joined = joined;
+        this.names = new PeerNames(name -> known.computeIfAbsent(name, this::lookUp));
     }
 
-    /** Whether the agent with this data directory has founded or joined a cluster. */
-    static boolean hasJoined(Path dataDir) {
+    /** Empty unless the agent with this data directory has founded or joined a cluster. */
+    static Optional<Whereabouts> memberIn(Path dataDir) {
         try {
-            return DataDirectory.hasMember(dataDir);
+            return DataDirectory.whereabouts(dataDir);
         } catch (StorageException e) {
-            return false; // The agent reports it when it opens the directory.
+            return Optional.empty(); // The agent reports it when it opens the directory.
         }
+    }
+
+    private List<InetAddress> lookUp(String name) {
+        if (!hasJoined()) {
+            return resolver.lookup().apply(name);
+        }
+        long millis = Math.max(lookupsLeft.toMillis(), SHORTEST_LOOKUP.toMillis());
+        long begun = System.nanoTime();
+        List<InetAddress> found = CompletableFuture.supplyAsync(
+                        () -> resolver.lookup().apply(name), Threads.worker("name-lookup")::start)
+                .completeOnTimeout(List.of(), millis, TimeUnit.MILLISECONDS)
+                .join();
+        lookupsLeft = lookupsLeft.minusNanos(System.nanoTime() - begun);
+        return found;
+    }
+
+    private boolean hasJoined() {
+        return member.get().isPresent();
+    }
+
+    private Optional<ClusterAddress> lastAddress() {
+        return member.get().flatMap(Whereabouts::own);
     }
 
     /**
      * This agent's address for its peers, which need not be given where all machines have one list of them: it is the one that this
-     * machine has.
+     * machine has. A member whose name does not resolve keeps its last address.
      */
     Optional<ClusterAddress> findOwn() {
         if (reader.isGiven(ConfigKey.BIND_CLUSTER)) {
-            return reader.one(ConfigKey.BIND_CLUSTER, names::parse);
+            return reader.one(ConfigKey.BIND_CLUSTER, this::parseOwn);
         }
         ConfigKey key = reader.isGiven(ConfigKey.INITIAL_PEERS) ? ConfigKey.INITIAL_PEERS : ConfigKey.JOIN;
         List<ClusterAddress> peers = new ArrayList<>();
@@ -67,6 +102,10 @@ final class PeerRules {
         if (own.size() == 1) {
             return Optional.of(own.getFirst());
         }
+        boolean unresolved = peers.size() < reader.entries(key).size();
+        if (own.isEmpty() && unresolved && lastAddress().isPresent()) {
+            return lastAddress();
+        }
         if (key == ConfigKey.INITIAL_PEERS) {
             reader.problem(
                     key,
@@ -76,6 +115,33 @@ final class PeerRules {
                             + ": set bind-cluster to the address that this agent should use");
         }
         return Optional.empty();
+    }
+
+    private ClusterAddress parseOwn(String text) {
+        try {
+            return names.parse(text);
+        } catch (PeerNames.UnresolvedException e) {
+            ClusterAddress last = lastAddress().orElseThrow(() -> e);
+            reader.warn(ConfigKey.BIND_CLUSTER, e.getMessage() + " (this member keeps its address " + last + ")");
+            return PeerAddress.parse(text, PeerAddress.DEFAULT_PORT, name -> last.ip());
+        }
+    }
+
+    /** Where REST listens. A member falls back to the loopback address if the host name does not resolve. */
+    HostPort parseHttp(String text) {
+        HostPort given = HostPort.parse(text);
+        // Not with a member's short wait: the fallback lasts until the next start.
+        if (!AddressSyntax.isHostName(given.host())
+                || !hasJoined()
+                || !resolver.lookup().apply(given.host()).isEmpty()) {
+            return given;
+        }
+        HostPort loopback = new HostPort("127.0.0.1", given.port());
+        reader.warn(
+                ConfigKey.BIND_HTTP,
+                "the host name '" + given.host() + "' is unknown on this machine, so this member listens on " + loopback
+                        + " until it is restarted: specify the IP address");
+        return loopback;
     }
 
     private static boolean isHere(ClusterAddress peer) {
@@ -140,7 +206,7 @@ final class PeerRules {
         if (peers.isEmpty()) {
             return peers;
         }
-        if (hasNames(key) && joined.getAsBoolean()) {
+        if (hasNames(key) && hasJoined()) {
             // The names may stand for other addresses by now, and a member has no use for the founders.
             boolean usable = peers.size() == reader.entries(key).size()
                     && bindCluster.filter(peers::contains).isPresent();
@@ -220,7 +286,7 @@ final class PeerRules {
     }
 
     private boolean isDispensable(IllegalArgumentException e) {
-        return e instanceof PeerNames.UnresolvedException && joined.getAsBoolean();
+        return e instanceof PeerNames.UnresolvedException && hasJoined();
     }
 
     /** Whether both would be bound to the same address, as far as can be told without a name server. */

@@ -35,14 +35,11 @@ final class Values {
 
     static ConfigInspection read(SettingReader reader, Supplier<String> defaultNodeName) {
         Optional<Path> dataDir = reader.one(ConfigKey.DATA_DIR, ValueSyntax::directory);
-        PeerRules peers = new PeerRules(
-                reader,
-                PeerNames.SYSTEM,
-                () -> dataDir.filter(PeerRules::hasJoined).isPresent());
+        PeerRules peers = new PeerRules(reader, PeerNames.SYSTEM, () -> dataDir.flatMap(PeerRules::memberIn));
         Optional<ClusterAddress> bindCluster = peers.findOwn();
         Optional<HostPort> bindHttp =
-                reader.unlessGiven(ConfigKey.BIND_HTTP, Optional.of(DEFAULT_BIND_HTTP), HostPort::parse);
-        HttpAccess httpAccess = reader.word(ConfigKey.HTTP_ACCESS, HttpAccess.ANYONE);
+                reader.unlessGiven(ConfigKey.BIND_HTTP, Optional.of(DEFAULT_BIND_HTTP), peers::parseHttp);
+        HttpAccess httpAccess = reader.word(ConfigKey.HTTP_ACCESS, HttpAccess.ADMINS);
         Optional<DefaultInterface> iface =
                 reader.one(ConfigKey.IFACE, text -> InterfaceSetting.parse(text, bindCluster));
         peers.checkAddresses(bindCluster, bindHttp);

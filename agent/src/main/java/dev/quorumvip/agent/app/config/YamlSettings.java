@@ -74,7 +74,6 @@ final class YamlSettings {
     private final SortedMap<String, Hook> hooks = new TreeMap<>();
     private final Map<InetAddress, String> taken = new HashMap<>();
     private Optional<Provider> provider = Optional.empty();
-    private boolean forApply;
 
     /**
      * @param settings takes what the file says
@@ -114,13 +113,7 @@ final class YamlSettings {
         }
     }
 
-    /** Reads VIPs as {@code apply} would. Those of a new cluster cannot share a link-local address: it begins at level 1. */
-    void readForApply(String text) {
-        forApply = true;
-        read(text);
-    }
-
-    private void read(String text) {
+    void read(String text) {
         try {
             // Several documents count as one.
             Set<String> seen = new HashSet<>();
@@ -229,7 +222,7 @@ final class YamlSettings {
             case Reading.Read(VipDefinition definition) -> {
                 for (VipAddress address : definition.addresses()) {
                     String other = taken.putIfAbsent(address.ip(), name);
-                    if (other != null && !(forApply && mayShare(address, definition))) {
+                    if (other != null && !mayShare(address, definition)) {
                         problem(key, value.line(), address + " is already an address of virtual IP '" + other + "'");
                     }
                 }

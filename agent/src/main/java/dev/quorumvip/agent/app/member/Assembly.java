@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the agent's components to a {@link Host}, and queues the host's events on the event loop. Used by the agent, its
- * warm-up, the simulation and the transcripts.
+ * Connects the agent's components to a {@link Host}, and queues the host's events on the event loop. Used by the agent, the
+ * simulation and the transcripts.
  */
 public final class Assembly {
     /** Handles a datagram on the agent's loop. */

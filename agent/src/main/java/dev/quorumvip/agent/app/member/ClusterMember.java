@@ -10,11 +10,10 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.placement.Eligibility;
-import dev.quorumvip.agent.placement.LeaderController;
-import dev.quorumvip.agent.placement.MemberMessenger;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.Departure;
@@ -25,6 +24,7 @@ import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.AnswerGaps;
 import dev.quorumvip.agent.quorum.session.RenewalPace;
 import dev.quorumvip.agent.quorum.session.SessionClient;
+import dev.quorumvip.agent.quorum.spare.StateCopy;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
@@ -32,9 +32,8 @@ import dev.quorumvip.agent.runtime.metrics.TransitionMetrics;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import dev.quorumvip.agent.serving.local.LocalHolder;
-import dev.quorumvip.agent.status.ClusterStatusReport;
-import dev.quorumvip.agent.status.DefinitionsFeed;
 import dev.quorumvip.agent.status.MemberFacts;
+import dev.quorumvip.agent.status.ViewQueries;
 import dev.quorumvip.agent.status.catalogue.ToleranceText;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -52,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,9 +70,6 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
      * lease, so another node may have held them in the meantime.
      */
     private static final int ANNOUNCE_AFTER = 10;
-
-    /** Agents of version 0.1.0 expect to receive every renewal. */
-    private static final FeatureLevel MAJORITY_RENEWALS = new FeatureLevel(2);
 
     /** How long a stopping agent waits for its releases to commit. */
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
@@ -93,7 +90,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final StandInDuties standIn;
     private final JoinHandler joins;
     private final Departure departure;
-    private final DefinitionsFeed definitions;
+    private final StateCopy states;
+    private Consumer<Consensus.Applied> copies = copy -> {};
 
     private final RenewalPace renewals;
     private final Alarm heartbeats;
@@ -104,7 +102,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private Optional<PortWatch> ports = Optional.empty();
 
     private ClusterState lastSeen = ClusterState.unfounded();
-    private FeatureLevel levelKnown = FeatureLevel.FIRST;
+    private FeatureLevel levelKnown = FeatureLevel.BASE;
 
     ClusterMember(UUID clusterId, VoterSet voters, AgentParts parts, DiskRehearsal disk, Owner owner) {
         this.self = parts.self();
@@ -140,7 +138,6 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 lease,
                 parts.voterRules(),
                 parts.downgradeWindow(),
-                session::restarted,
                 session.views()::wasServed);
         this.departure = new Departure(
                 self,
@@ -151,25 +148,22 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 leader.membership(),
                 parts.fence().plan().promise());
         this.messenger = new MemberMessenger(
-                clusterId, parts, session, leader, this::level, message -> received(self, parts.address(), message));
-        this.holder = new LocalHolder(parts, session, messenger, this::level, owner);
-        this.standIn = new StandInDuties(parts.loop(), lease, session, leader, holder, new LoopDuties());
-
-        this.definitions = new DefinitionsFeed(
-                self,
+                clusterId, parts, session, leader, message -> received(self, parts.address(), message));
+        this.states = new StateCopy(
                 parts.loop(),
                 parts.consensus(),
                 session::newestIndexHeard,
-                holder::defined,
-                holder.segment()::membersAre);
-        definitions.onLeaderView(view -> holder.bindings().observe(view.vips()));
+                new ViewQueries(self, clusterId, parts.labels(), parts.consensus()),
+                this::copied);
+        this.holder = new LocalHolder(parts, session, messenger, states, owner);
+        this.standIn = new StandInDuties(parts.loop(), lease, session, leader, holder, new LoopDuties());
         this.joins = new JoinHandler(
                 clusterId,
                 parts.loop(),
                 parts.outbox(),
                 parts.consensus(),
                 session::voters,
-                definitions::memberAddresses,
+                this::memberAddresses,
                 this::level,
                 asked -> parts.leaseVoter()
                         .table()
@@ -190,7 +184,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             });
             parts.metrics().failureTolerance(failureTolerance().map(FailureTolerance::failures));
         });
-        definitions.start();
+        states.start();
         leader.tick();
         holder.watchDeadline();
         paceHeartbeats();
@@ -207,7 +201,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.loop(),
                 parts.outbox(),
                 connector,
-                new TestedLinks(parts, this, messenger, leader.membership(), raftRuns));
+                new TestedLinks(parts, this, messenger, raftRuns));
         ports = Optional.of(watch);
         leader.membership().use(watch);
         leader.timings()
@@ -270,6 +264,13 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 roundTrips.acknowledged(sender, ack, parts.loop().now());
                 session.answered(sender, ack);
                 leader.acknowledged(sender, ack);
+                Consensus log = parts.consensus();
+                peers.acknowledged(
+                        sender,
+                        ack.known().appliedIndex(),
+                        log.applied().index(),
+                        log.slowestSync(),
+                        parts.loop().now());
                 if (ack.known().member() == Message.MemberState.UNKNOWN) {
                     holder.listAgain(); // the voter is new, or has restarted
                 }
@@ -298,15 +299,12 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             case Message.SettleNotice notice -> leader.settleAnnounced(sender, notice);
             case Message.Stopping stopping -> departure.asked(sender, from, stopping);
             case Message.StoppingReply reply -> departure.answered(sender, reply);
-            case Message.Probe probe -> ports.ifPresent(watch -> watch.probed(sender, probe));
+            case Message.Probe probe -> ports.ifPresent(watch -> watch.probed(probe));
             case Message.ProbeReply reply -> ports.ifPresent(watch -> watch.answered(sender, reply));
             case Message.Unreachable report ->
                 peers.heard(sender, report, parts.loop().now());
             case Message.AboutClients about -> receivedAboutClients(sender, from, about);
-            case Message.AskLevel ask -> {
-                messenger.askedForLevel(sender);
-                levelTold(from, ask);
-            }
+            case Message.AskLevel ask -> levelTold(from, ask);
             case Message.LevelReply reply -> {
                 joins.levelAnswered(sender, reply.readable());
                 leader.levelAnswered(sender, reply);
@@ -319,9 +317,19 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         holder.connections().received(sender, from, about.body());
     }
 
-    /** Registers a listener for the views that the leader sends while this node has no replica. Thread-safe. */
-    public void onLeaderView(Consumer<ClusterStatusReport.View> listener) {
-        definitions.onLeaderView(listener);
+    /** Sets the listener for each state that this node copies from the leader. */
+    public void onCopy(Consumer<Consensus.Applied> listener) {
+        copies = listener;
+    }
+
+    private void copied(Consensus.Applied copy) {
+        copies.accept(copy);
+        holder.learn();
+    }
+
+    private Map<NodeId, ClusterAddress> memberAddresses() {
+        return states.newest().state().members().values().stream()
+                .collect(Collectors.toMap(Member::id, Member::address));
     }
 
     @Override
@@ -362,6 +370,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         if (leader.leading()) {
             messenger.notice(applied.state(), changes);
         }
+        holder.learn();
         messenger.knowledgeAbout(self).ifPresent(session::learn);
         if (lastSeen.founded()) {
             TransitionMetrics.count(changes, parts.metrics());
@@ -370,7 +379,6 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         parts.metrics().settling(lastSeen.settling().isPresent());
         holder.observe(changes);
         peers.observe(applied.state());
-        definitions.observe(applied.state());
         holder.observe(applied.state());
         leader.tick();
     }
@@ -381,8 +389,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         CompletableFuture<Void> released = holder.stop();
         Duration handBack = HAND_BACK.plus(parts.consensus().slowestSync().multipliedBy(HAND_BACK_SYNCS));
         parts.loop().after(handBack, () -> released.completeExceptionally(new TimeoutException()));
-        CompletableFuture<Void> mayExit =
-                departure.begin(session.epoch(), session.voters(), level().covers(FeatureLevel.THIRD));
+        CompletableFuture<Void> mayExit = departure.begin(session.epoch(), session.voters());
         return CompletableFuture.allOf(
                 holder.connections().stopAfter(released),
                 CompletableFuture.allOf(released, mayExit).thenCompose(done -> leader.handOver()));
@@ -437,7 +444,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
 
     @Override
     public SessionClient.NodeReport report(long round) {
-        return duties().report(round, level());
+        return duties().report(round);
     }
 
     @Override
@@ -450,7 +457,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     public void renewing(Message.Renew renew) {
         roundTrips.sent(renew, parts.loop().now());
         peers.heard(renew, parts.address(), parts.loop().now());
-        messenger.reporter().renewing(renew.session().epoch(), level());
+        messenger.reporter().renewing(renew.session().epoch());
         session.views().heard(renew);
     }
 
@@ -476,8 +483,13 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
 
     @Override
     public void outlived() {
-        owner.notThisNode("this node's data directory was restored to an earlier state. "
-                + "It lacks the latest sessions and leases, so using it is unsafe");
+        session.voters().members().values().stream()
+                .filter(voter -> !voter.equals(parts.address()))
+                .findFirst()
+                .ifPresentOrElse(
+                        owner::rolledBack,
+                        () -> owner.notThisNode(
+                                "some files in the data directory were restored to an earlier state, so using it is unsafe"));
     }
 
     @Override
@@ -499,7 +511,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final class LoopDuties implements LeaseDuties {
         @Override
         public void renew(boolean calm) {
-            session.tick(calm && level().covers(MAJORITY_RENEWALS) ? messenger.knownLeader() : Optional.empty());
+            session.tick(calm ? messenger.knownLeader() : Optional.empty());
             holder.observeLease();
             if (session.cutOff()) {
                 leader.cutOff();
@@ -512,8 +524,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         }
 
         @Override
-        public SessionClient.NodeReport report(long round, FeatureLevel level) {
-            return holder.report(round, level);
+        public SessionClient.NodeReport report(long round) {
+            return holder.report(round);
         }
 
         @Override
@@ -570,6 +582,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
      * The feature level that every member supports, as far as this node knows. Datagrams may use it. The level never decreases,
      * even though the local log is cleared when this node stops being a voter.
      */
+    @Override
     public FeatureLevel level() {
         raise(parts.consensus().applied().state().level());
         return levelKnown;

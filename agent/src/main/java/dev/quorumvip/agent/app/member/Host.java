@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.lifecycle.Journal;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -23,14 +24,12 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePorts;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.local.ClientConnections;
 import dev.quorumvip.agent.serving.local.Fence;
-import dev.quorumvip.agent.serving.local.Journal;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The ports on which an {@link Assembly} runs. The agent provides real ones. The warm-up and the simulation provide simulated
- * ones.
+ * The ports on which an {@link Assembly} runs. The agent provides real ones. The simulation provides simulated ones.
  *
  * @param address this node's cluster port
  * @param voterTable restored from the promises on disk at startup

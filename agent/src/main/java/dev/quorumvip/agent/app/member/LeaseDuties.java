@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import java.time.Duration;
 
@@ -12,7 +11,7 @@ interface LeaseDuties {
     /** @param calm whether the leader has just renewed, on time, and the last renewal was answered promptly */
     void renew(boolean calm);
 
-    SessionClient.NodeReport report(long round, FeatureLevel level);
+    SessionClient.NodeReport report(long round);
 
     void confirmed(Duration roundTrip, Duration marginLeft);
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param nodeDefault the interface for VIPs whose definition names none
  * @param labels the labels in this node's configuration. A reload updates this map in place, on the agent's loop
  * @param voterRules how many members, and which, become voters while this node leads
- * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has restarted
+ * @param downgradeWindow while this node leads, the feature level does not rise for this long after the last member was upgraded
  * @param frameLimit the maximum ARP and neighbour discovery frames per second on each interface
  */
 public record MemberSettings(

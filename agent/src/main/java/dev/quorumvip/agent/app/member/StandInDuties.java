@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
-import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.StandIn;
@@ -59,8 +57,8 @@ final class StandInDuties implements LeaseDuties {
     }
 
     @Override
-    public SessionClient.NodeReport report(long round, FeatureLevel level) {
-        return holder.reportAfter(waited(), round, level);
+    public SessionClient.NodeReport report(long round) {
+        return holder.reportAfter(waited(), round);
     }
 
     @Override

@@ -1,26 +1,17 @@
 package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.placement.MemberMessenger;
-import dev.quorumvip.agent.quorum.membership.MembershipController;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /** The links that a member tests: a voter those to all members, any other node those to the voters. */
-record TestedLinks(
-        AgentParts parts,
-        ClusterMember member,
-        MemberMessenger messenger,
-        MembershipController membership,
-        BooleanSupplier raftRuns)
+record TestedLinks(AgentParts parts, ClusterMember member, MemberMessenger messenger, BooleanSupplier raftRuns)
         implements PortWatch.Cluster {
     @Override
     public Map<NodeId, ClusterAddress> targets() {
@@ -34,13 +25,8 @@ record TestedLinks(
     }
 
     @Override
-    public void report(Message.Unreachable ports, Predicate<NodeId> readers) {
-        messenger.tellPorts(ports, readers);
-    }
-
-    @Override
-    public FeatureLevel level() {
-        return member.level();
+    public void report(Message.Unreachable ports) {
+        messenger.tellPorts(ports);
     }
 
     @Override
@@ -52,12 +38,6 @@ record TestedLinks(
                         .lastAnswerFrom(node)
                         .filter(at -> now - at <= span.toNanos())
                         .isPresent();
-    }
-
-    @Override
-    public boolean allRead() {
-        return member.level().covers(FeatureLevel.THIRD)
-                || (state().isVoter(parts.self()) && membership.movesVotes(state()));
     }
 
     @Override

@@ -3,13 +3,10 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.HttpAccess;
-import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.Assembly;
-import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.member.MemberSettings;
-import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
@@ -25,8 +22,8 @@ import dev.quorumvip.agent.linux.process.ThreadPriority;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.net.CertificateWatch;
@@ -51,6 +48,7 @@ import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FailedTasks;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.HookMemory;
 import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.runtime.Waiter;
@@ -58,7 +56,7 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.holder.StaleAddresses;
-import dev.quorumvip.agent.serving.hook.HookMemory;
+import dev.quorumvip.agent.serving.hook.HookCall;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
@@ -67,7 +65,7 @@ import dev.quorumvip.agent.serving.provider.ProviderAdvertiser;
 import dev.quorumvip.agent.serving.provider.ProviderRunner;
 import dev.quorumvip.agent.status.KernelSettings;
 import dev.quorumvip.agent.status.NodeSetup;
-import dev.quorumvip.agent.storage.BoundRecord;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FileJournal;
 import dev.quorumvip.agent.storage.MachineMarks;
@@ -96,7 +94,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -120,8 +117,6 @@ public final class Agent implements AutoCloseable {
 
     /** How long a stopping agent waits for hooks. Service managers wait a few seconds longer before they kill the agent. */
     private static final Duration HOOKS_AT_END = Duration.ofSeconds(10);
-
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
     private final LiveConfig live;
     private final AgentConfig config;
@@ -166,7 +161,8 @@ public final class Agent implements AutoCloseable {
             HookMemory memory = data.hookMemory();
             HookRunner programs = resources.add(
                     new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), memory, findings));
-            HookWatch hooks = new HookWatch(config.nodeName(), live.hooks().keySet(), memory::recall, programs::tell);
+            HookWatch hooks = new HookWatch(
+                    config.nodeName(), live.hooks().keySet(), vip -> HookCall.recalled(memory, vip), programs::tell);
             if (data.membership().value().isEmpty()) {
                 hooks.defined(config.foundingVips());
             }
@@ -203,7 +199,7 @@ public final class Agent implements AutoCloseable {
             DatagramKeys keys = keys();
             UdpDatagramPort datagrams = resources.add(new UdpDatagramPort(
                     address,
-                    new Sealer(keys, self, data.boot()),
+                    new Sealer(keys, self, data.boot(), random),
                     new Opener(keys, member -> home(consensus, member)),
                     this::received,
                     new DatagramMetrics(metrics),
@@ -211,8 +207,11 @@ public final class Agent implements AutoCloseable {
                     System::nanoTime,
                     e -> faults.fault("the cluster port failed", e),
                     threads));
-            ClusterPort port =
-                    new ClusterPort(config.clusterSecret().map(ClusterSecret::bytes), tls, data.raftDirectory());
+            ClusterPort port = new ClusterPort(
+                    config.clusterSecret().map(ClusterSecret::bytes),
+                    tls,
+                    data.raftDirectory(),
+                    problem -> Catalogue.describe(problem).sentence());
             watchSecret(datagrams, port);
             resources.add(new StaticPodWatch(data.path(), findings)).start();
             // Ports are opened first: a second agent on this machine fails here, before it could remove the first one's
@@ -226,7 +225,10 @@ public final class Agent implements AutoCloseable {
                     .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
                     .toList();
             Host.Kernel kernel = linux.takeOver(leftovers);
-            kernel.fence().layers().forEach(layer -> metrics.fenceLayer(layer.layer(), layer.armed()));
+            kernel.fence()
+                    .layers()
+                    .forEach(layer -> metrics.fenceLayer(
+                            layer.layer(), () -> kernel.fence().isArmed(layer.layer())));
 
             HealthMonitor health = healthMonitor(faults);
             Host.Programs beside =
@@ -266,9 +268,6 @@ public final class Agent implements AutoCloseable {
                 standIn.start();
                 hooks.start();
                 started.begin();
-                if (WarmUp.wanted() && !config.iface().isNone()) {
-                    whenReady(started, owner, linux::warmUp);
-                }
             };
             // Runs before the datagrams and requests that are already queued.
             CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
@@ -410,7 +409,6 @@ public final class Agent implements AutoCloseable {
                 config.nodeName(),
                 startedAt,
                 config.failoverProfile(),
-                config.kernelFence() == KernelFenceMode.OFF,
                 config.clusterSecret().isPresent(),
                 config.restIsOpen(),
                 live::checkPolicy,
@@ -432,14 +430,11 @@ public final class Agent implements AutoCloseable {
     private Map<Advertise, Advertiser.Factory> advertisers(LinuxKernel linux, AgentLoop owner) {
         Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
         advertisers.put(Advertise.ROUTE, linux.routeAdvertiser(owner, findings));
-        Supplier<FeatureLevel> level = () ->
-                running.flatMap(Assembly::member).map(ClusterMember::level).orElse(FeatureLevel.FIRST);
         config.provider().ifPresent(provider -> {
             ProviderRunner runner = resources.add(new ProviderRunner(provider, Program.runner(clock)));
             advertisers.put(
                     Advertise.PROVIDER,
-                    (listener, layer2) ->
-                            new ProviderAdvertiser(provider, runner::start, owner, findings, level, listener));
+                    (listener, layer2) -> new ProviderAdvertiser(provider, runner::start, owner, findings, listener));
         });
         return advertisers;
     }
@@ -456,15 +451,6 @@ public final class Agent implements AutoCloseable {
                 wallClock,
                 random,
                 e -> faults.fault("the health checks failed", e)));
-    }
-
-    /** Runs {@code work} once, when the node is ready or soon after. */
-    private static void whenReady(Node node, AgentLoop loop, Runnable work) {
-        if (node.status().readiness().ready()) {
-            work.run();
-        } else {
-            loop.after(LOOK_AGAIN, () -> whenReady(node, loop, work));
-        }
     }
 
     /** Updates the health checks. Starts the monitor's thread only if a VIP has checks. */

@@ -5,10 +5,12 @@ import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.linux.nftables.OtherAgents;
+import dev.quorumvip.agent.linux.nftables.OwnerSocket;
+import dev.quorumvip.agent.linux.nftables.RetriedFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentStartException;
-import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.local.Fence;
+import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,59 +26,41 @@ final class FenceSetup {
      *
      * @throws AgentStartException if the kernel fence is required and cannot be armed
      */
-    static Fence arm(AgentConfig config, MonotonicClock clock) throws AgentStartException {
+    static Fence arm(AgentConfig config, OwnerSocket copies, MonotonicClock clock) throws AgentStartException {
         if (config.iface().isNone()) {
             return Fence.byAddressLifetime(config.timing(), "a witness holds no VIPs");
         }
         if (config.kernelFence() == KernelFenceMode.OFF) {
-            removeLeftover(config);
+            removeLeftover(config, copies);
             return Fence.byAddressLifetime(config.timing(), "switched off by --kernel-fence off");
         }
+        String table = tableOf(config);
+        RetriedFence.Attempt attempt = () -> NftFence.watched(
+                table,
+                Optional.of(config.bindCluster().ip()),
+                copies,
+                config.timing().leaseDuration(),
+                clock);
         try {
-            return Fence.byKernelFence(
-                    NftFence.watched(
-                            tableOf(config),
-                            Optional.of(config.bindCluster().ip()),
-                            config.timing().leaseDuration(),
-                            clock),
-                    config.timing());
-        } catch (NetlinkException e) {
+            return Fence.byKernelFence(attempt.arm(), config.timing());
+        } catch (IOException e) {
             if (config.kernelFence() == KernelFenceMode.REQUIRED) {
                 throw new AgentStartException(
                         "the kernel fence is required (--kernel-fence), but cannot be armed: " + e.getMessage()
                                 + ". The fence needs " + NftFence.NEEDS,
                         e);
             }
-            removeLeftover(config);
-            Fence fence = Fence.byAddressLifetime(config.timing(), String.valueOf(e.getMessage()));
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .addKeyValue("promise_ms", fence.plan().promise().toMillis())
-                    .log("cannot arm the kernel fence (nftables). Failover takes longer without the fence. Also, "
-                            + "containers behind DNAT may still answer for a VIP that this node no longer holds");
-            return fence;
+                    .log("cannot arm the kernel fence (nftables): this node votes, but holds no VIPs until a retry "
+                            + "succeeds. The fence needs " + NftFence.NEEDS);
+            return Fence.byKernelFence(RetriedFence.after(e, attempt), config.timing());
         }
     }
 
-    /** Opens a second, unused kernel fence for warming up the code. Empty if {@code fence} has no kernel fence. */
-    static Optional<KernelFence> spare(Fence fence, AgentConfig config, MonotonicClock clock) {
-        if (fence.gap().isPresent()) {
-            return Optional.empty();
-        }
+    private static void removeLeftover(AgentConfig config, OwnerSocket copies) {
         try {
-            return Optional.of(
-                    NftFence.open(tableOf(config) + "_warm_up", config.timing().leaseDuration(), clock));
-        } catch (NetlinkException e) {
-            LOG.atWarn()
-                    .addKeyValue("reason", e.getMessage())
-                    .log("cannot warm up the kernel fence: the first handover will be slower");
-            return Optional.empty();
-        }
-    }
-
-    private static void removeLeftover(AgentConfig config) {
-        try {
-            NftFence.removeLeftover(tableOf(config));
+            NftFence.removeLeftover(tableOf(config), copies);
         } catch (NetlinkException e) {
             // An agent without the permission to remove the table cannot have created one, and cannot bind addresses
             // either.

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.Host;
-import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.connection.PacketRedirectProbe;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.DiagBgpSessions;
@@ -14,6 +13,7 @@ import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
 import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
 import dev.quorumvip.agent.linux.nftables.OtherAgents;
+import dev.quorumvip.agent.linux.nftables.OwnerSocket;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
@@ -50,6 +50,7 @@ final class LinuxKernel {
     private final RtnlRouteTable routes;
     private final DiagBgpSessions bgp;
     private Optional<Link> link = Optional.empty();
+    private OwnerSocket copies = OwnerSocket.NONE;
     private Optional<Fence> fence = Optional.empty();
 
     /** Does not modify the machine. Call before the loop is added to {@code resources}, so that the fence outlives the loop. */
@@ -63,6 +64,7 @@ final class LinuxKernel {
         this.addresses = resources.add(RtnlAddressTable.open());
         this.routes = resources.add(RtnlRouteTable.open());
         this.bgp = resources.add(new DiagBgpSessions(config.bgpPeers()));
+        resources.add(() -> copies.close());
         resources.add(() -> fence.ifPresent(Fence::close));
     }
 
@@ -79,7 +81,10 @@ final class LinuxKernel {
     Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded) throws IOException, AgentStartException {
         link = removeAddresses(recorded);
         removeRoutes();
-        Fence armed = FenceSetup.arm(config, clock);
+        if (!config.iface().isNone()) {
+            copies = OwnerSocket.open(FenceSetup.tableOf(config));
+        }
+        Fence armed = FenceSetup.arm(config, copies, clock);
         fence = Optional.of(armed);
         return new Host.Kernel(
                 addresses,
@@ -88,7 +93,7 @@ final class LinuxKernel {
                 frames,
                 armed,
                 new ProcRouterRole(),
-                resources.add(inKernel(NftPortFilter::open, PortFilter.NONE)),
+                resources.add(inKernel(table -> NftPortFilter.open(table, copies), PortFilter.NONE)),
                 resources.add(inKernel(NftSourceNat::open, SourceNat.NONE)));
     }
 
@@ -113,10 +118,6 @@ final class LinuxKernel {
                     .addKeyValue("interface", link.get().name())
                     .log("the interface is down: this node cannot hold VIPs until the interface is up");
         }
-    }
-
-    void warmUp() {
-        WarmUp.begin(addresses, routes, frames::warmUp, FenceSetup.spare(fence.orElseThrow(), config, clock), clock);
     }
 
     /** @return the interface that carries the VIPs; a witness has none */

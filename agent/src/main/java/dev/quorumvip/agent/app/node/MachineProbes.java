@@ -22,6 +22,11 @@ record MachineProbes(ClusterAddress own, NodeSetup setup, AgentLoop loop) implem
         ifSo(new SocketConnector(own.ip()).connects(member), then);
     }
 
+    @Override
+    public void ifRefuses(ClusterAddress member, Runnable then) {
+        ifSo(new SocketConnector(own.ip()).refuses(member), then);
+    }
+
     /** Listing the interfaces takes a kernel lock that other programs can hold. */
     @Override
     public void ifOwnAddressIsLost(Runnable then) {

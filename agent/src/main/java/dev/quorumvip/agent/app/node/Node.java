@@ -15,14 +15,12 @@ import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
-import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.status.NodeStatusReport;
 import dev.quorumvip.agent.status.PortReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** An {@link Assembly} that founds or joins its cluster by itself, with its status and its control plane. */
@@ -30,23 +28,16 @@ public final class Node implements NodeWiring<ClusterMember> {
     private final Assembly assembly;
     private final AgentParts parts;
     private final NodeSetup setup;
-    private final BiConsumer<UUID, View> leaderViews;
+    private final NodeHost host;
     private final LifecycleMachine<ClusterMember> lifecycle;
     private final NodeStatusReport status;
     private final EventLog events = new EventLog(EventLog.CAPACITY);
 
-    /** @param leaderViews receives the cluster's id and each view that the leader sends while this node has no replica */
-    public Node(
-            Assembly assembly,
-            NodeSettings settings,
-            NodeSetup setup,
-            RandomGenerator random,
-            NodeHost host,
-            BiConsumer<UUID, View> leaderViews) {
+    public Node(Assembly assembly, NodeSettings settings, NodeSetup setup, RandomGenerator random, NodeHost host) {
         this.assembly = assembly;
         this.parts = assembly.parts();
         this.setup = setup;
-        this.leaderViews = leaderViews;
+        this.host = host;
         this.lifecycle = new LifecycleMachine<>(parts, settings, random, host, this);
         this.status = new NodeStatusReport(parts, setup, lifecycle);
         assembly.receiveWith(lifecycle::received);
@@ -92,7 +83,7 @@ public final class Node implements NodeWiring<ClusterMember> {
     @Override
     public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
         ClusterMember member = assembly.newMember(clusterId, voters, owner);
-        member.onLeaderView(view -> leaderViews.accept(clusterId, view));
+        member.onCopy(copy -> host.saveDefinitions(clusterId, copy));
         return member;
     }
 

@@ -43,7 +43,7 @@ final class NodeDirectory implements NodeStart.Directory {
      * Otherwise the directory may be a copy while the original still runs. Peers know a node by its address, so it
      * cannot return at another one. A node that is in no cluster yet, or that waits for instructions, then starts as a
      * new node. So does one that was removed from its cluster or whose cluster was replaced, if it waits for
-     * instructions; and any node after {@code quorumvip recover}.
+     * instructions; and any node after {@code quorumvip recover} or a rollback.
      *
      * @param here the marks that identify this machine
      * @param otherOwner finds another machine on the network that has this node's address
@@ -77,7 +77,10 @@ final class NodeDirectory implements NodeStart.Directory {
     @Override
     public StoredNode stored() {
         return new StoredNode(
-                data.identity().id(), data.membership().value(), data.recovery().value());
+                data.identity().id(),
+                data.membership().value(),
+                data.recovery().value(),
+                data.rollback().value());
     }
 
     @Override

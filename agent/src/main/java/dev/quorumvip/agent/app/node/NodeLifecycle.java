@@ -4,7 +4,6 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -13,7 +12,9 @@ import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.raft.NewestDefinitions;
@@ -28,14 +29,20 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
 import dev.quorumvip.agent.runtime.Threads;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.VoterPromises;
 import dev.quorumvip.agent.storage.WaitingWrite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,9 +52,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs a {@link Node} on the real data directory and Raft peer. Use it on the agent's loop. */
 final class NodeLifecycle implements NodeHost {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     /** Lets the answer to the request that causes a restart reach its client. */
     private static final Duration BEFORE_RESTART = Duration.ofMillis(250);
@@ -56,7 +66,6 @@ final class NodeLifecycle implements NodeHost {
 
     private final AgentConfig config;
     private final DataDirectory data;
-    private final ClusterPort port;
     private final FaultHandler faults;
     private final AgentLoop loop;
 
@@ -81,19 +90,14 @@ final class NodeLifecycle implements NodeHost {
         this.parts = assembly.parts();
         this.config = config;
         this.data = data;
-        this.port = port;
         this.faults = faults;
         this.loop = parts.loop();
         this.newest = new NewestDefinitions(
-                parts.self(),
-                parts.labels(),
-                data.raftDirectory(),
-                data::savedDefinitions,
-                singleThread("definitions"));
+                parts.self(), data.raftDirectory(), data::savedDefinitions, singleThread("definitions"));
         this.probes = new MachineProbes(config.bindCluster(), setup, loop);
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
-        this.node = new Node(assembly, settings, setup, random, this, this::leaderAnswered);
+        this.node = new Node(assembly, settings, setup, random, this);
         this.raft = new RaftPeerSupervisor(
                 parts,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
@@ -103,7 +107,7 @@ final class NodeLifecycle implements NodeHost {
                 consensus,
                 faults,
                 node.events(),
-                node.status()::view,
+                new LeaderAnswers(consensus, parts.clock(), this::awaitView)::answer,
                 this::consensusMoved,
                 node.lifecycle()::leftRaftGroup);
     }
@@ -143,11 +147,10 @@ final class NodeLifecycle implements NodeHost {
         }
     }
 
-    private void leaderAnswered(UUID clusterId, View view) {
-        newest.save(clusterId, view);
-        MemberNames.update(view.members().stream()
-                .map(member -> new Named(new NodeId(member.id()), member.name(), member.address()))
-                .toList());
+    private View awaitView() {
+        return Waiter.BLOCKING.orElse(loop.ask(node.status()::view), () -> {
+            throw new IllegalStateException("the leader cannot report the cluster's state");
+        });
     }
 
     @Override
@@ -158,6 +161,16 @@ final class NodeLifecycle implements NodeHost {
     @Override
     public Optional<RecoveryRecord> recovery() {
         return data.recovery().value();
+    }
+
+    @Override
+    public Generations generations() {
+        return data.generations().value().orElse(Generations.NONE);
+    }
+
+    @Override
+    public Optional<RollbackRecord> rollback() {
+        return data.rollback().value();
     }
 
     @Override
@@ -183,10 +196,23 @@ final class NodeLifecycle implements NodeHost {
 
     @Override
     public void write(RecoveryRecord record, Runnable then) {
+        write(data.recovery(), record, then);
+    }
+
+    @Override
+    public void write(Generations record, Runnable then) {
+        write(data.generations(), record, then);
+    }
+
+    @Override
+    public void write(RollbackRecord record, Runnable then) {
+        write(data.rollback(), record, then);
+    }
+
+    private <T> void write(DurableRecord<T> file, T record, Runnable then) {
         writer.execute(() -> {
             try {
-                WaitingWrite.run(
-                        data.path(), loop::running, () -> data.recovery().write(record));
+                WaitingWrite.run(data.path(), loop::running, () -> file.write(record));
                 loop.deliver(then);
             } catch (StorageException e) {
                 if (loop.running()) {
@@ -199,6 +225,7 @@ final class NodeLifecycle implements NodeHost {
     @Override
     public void saveDefinitions(UUID clusterId, Applied applied) {
         newest.save(clusterId, applied);
+        learnNames(applied.state());
     }
 
     @Override
@@ -208,7 +235,29 @@ final class NodeLifecycle implements NodeHost {
 
     @Override
     public void startPeer(Membership membership, boolean founds, Runnable started) {
-        raft.start(membership, founds, started);
+        raft.start(membership, founds, () -> {
+            writer.execute(this::markGatePassed);
+            started.run();
+        });
+    }
+
+    @Override
+    public boolean hasPassedUpgradeGate() {
+        return Files.exists(gateMarker());
+    }
+
+    private void markGatePassed() {
+        try {
+            Files.write(gateMarker(), new byte[0]);
+        } catch (IOException e) {
+            LOG.atDebug()
+                    .setCause(e)
+                    .log("cannot write the marker, so the next start reads the feature level from the log");
+        }
+    }
+
+    private Path gateMarker() {
+        return data.raftDirectory().resolve("upgrade-checked");
     }
 
     @Override
@@ -229,11 +278,6 @@ final class NodeLifecycle implements NodeHost {
     @Override
     public SurveyProbes probes() {
         return probes;
-    }
-
-    @Override
-    public void levelSeen(FeatureLevel level) {
-        port.levelSeen(level);
     }
 
     @Override

@@ -24,9 +24,6 @@ public final class MonotonicRawClock implements MonotonicClock {
     /** Smaller changes of the difference are ignored. Two readings without a pause are much closer together. */
     private static final long TOLERANCE_NANOS = 10_000;
 
-    /** If no program has slewed the clock this long after the boot, none will: they start to do so soon. */
-    private static final long SETTLED_NANOS = Duration.ofMinutes(10).toNanos();
-
     /** Stays open, because it is read for each renewal. Empty on a kernel without CONFIG_SCHED_INFO. */
     private static final ThreadLocal<Optional<RandomAccessFile>> SCHEDSTAT = ThreadLocal.withInitial(() -> {
         try {
@@ -71,17 +68,6 @@ public final class MonotonicRawClock implements MonotonicClock {
         return later - monotonic.getAsLong();
     }
 
-    /**
-     * All of {@code nanos} if NTP has never changed the speed of the kernel's clock: the kernel's timers are exact then.
-     * Otherwise less.
-     */
-    @Override
-    public long timeoutWithin(long nanos) {
-        return boot.getAsLong() >= SETTLED_NANOS && KernelTime.isNeverSlewed()
-                ? nanos
-                : MonotonicClock.super.timeoutWithin(nanos);
-    }
-
     /** The second of the three numbers in {@code schedstat}. A stopped process does not count as waiting. */
     @Override
     public long cpuWaitNanos() {
@@ -105,42 +91,5 @@ public final class MonotonicRawClock implements MonotonicClock {
             throw new IllegalStateException("clock_gettime(" + clock + "): " + Errno.describe(Libc.errno()));
         }
         return Duration.ofSeconds(timespec[0], timespec[1]).toNanos();
-    }
-
-    /** Reads the state of the kernel's clock with adjtimex(2). Needs no privilege, because it changes nothing. */
-    static final class KernelTime {
-        /** {@code struct timex} of {@code linux/timex.h} has 208 bytes. */
-        static final int LONGS = 26;
-
-        static final int OFFSET = 1;
-        static final int FREQUENCY = 2;
-        static final int STATUS = 5;
-        static final int TICK = 11;
-
-        /** The default tick length in microseconds: {@code TICK_USEC} for 100 ticks a second. */
-        private static final long DEFAULT_TICK = 10_000;
-
-        /** Not synchronized. After the boot, this is the only flag. */
-        private static final int STA_UNSYNC = 0x40;
-
-        /** Set by programs that give the time in nanoseconds, such as guest agents of hypervisors. It changes no speed. */
-        private static final int STA_NANO = 0x2000;
-
-        private KernelTime() {}
-
-        /** Whether no program has slewed the clock since the machine booted. One may have set the time. */
-        static boolean isNeverSlewed() {
-            long[] timex = new long[LONGS];
-            return Libc.adjtimex(timex) >= 0 && isNeverSlewed(timex);
-        }
-
-        static boolean isNeverSlewed(long[] timex) {
-            // An int with padding. Depending on the processor's byte order, it is the lower or the upper half.
-            long status = timex[STATUS] | timex[STATUS] >>> Integer.SIZE;
-            return timex[OFFSET] == 0
-                    && timex[FREQUENCY] == 0
-                    && timex[TICK] == DEFAULT_TICK
-                    && (status & ~STA_NANO) == STA_UNSYNC;
-        }
     }
 }

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.linux.connection;
 
 import dev.quorumvip.agent.linux.netlink.NeighborTable;
 import dev.quorumvip.agent.model.cluster.MacAddress;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.protocol.Clients.Connection;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
@@ -10,6 +9,7 @@ import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.connection.ConnectionTable.NeighborEntry;
 import dev.quorumvip.agent.serving.route.RedirectProbe;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteOrder;
@@ -59,15 +59,15 @@ public record PacketRedirectProbe(AddressTable addresses, Executor thread) imple
         Set<MacAddress> routerMacs = routers.stream().map(NeighborEntry::mac).collect(Collectors.toSet());
         List<Probe> probes = new ArrayList<>();
         for (BoundAddress own : addresses.list()) {
-            Subnet subnet = new Subnet(own.ip(), own.prefixLength());
+            Cidr subnet = new Cidr(own.ip(), own.prefixLength());
             if (own.ours()
                     || own.ip().isLinkLocalAddress()
                     || neighbors.stream()
-                            .noneMatch(each -> subnet.contains(each.ip()) && !routerMacs.contains(each.mac()))) {
+                            .noneMatch(each -> subnet.hasInSubnet(each.ip()) && !routerMacs.contains(each.mac()))) {
                 continue;
             }
             vips.stream()
-                    .filter(vip -> vip.getClass() == own.ip().getClass() && !subnet.contains(vip))
+                    .filter(vip -> vip.getClass() == own.ip().getClass() && !subnet.hasInSubnet(vip))
                     .findFirst()
                     .map(vip -> new Connection(own.ip(), DISCARD_PORT, vip, DISCARD_PORT))
                     .ifPresent(connection -> routers.stream()

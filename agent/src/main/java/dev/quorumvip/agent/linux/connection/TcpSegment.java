@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.linux.connection;
 
-import dev.quorumvip.agent.linux.InternetChecksum;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.protocol.Clients.Connection;
+import dev.quorumvip.agent.model.protocol.InternetChecksum;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import java.net.InetAddress;

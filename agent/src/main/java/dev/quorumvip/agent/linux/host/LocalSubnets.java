@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.linux.host;
 
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
+import dev.quorumvip.api.Cidr;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
@@ -20,7 +20,7 @@ public final class LocalSubnets implements Subnets {
                     .filter(link -> allows(where, link.getName().replaceFirst(":.*", "")))
                     .flatMap(link -> link.getInterfaceAddresses().stream())
                     .filter(own -> own.getNetworkPrefixLength() > 0)
-                    .filter(own -> new Subnet(own.getAddress(), own.getNetworkPrefixLength()).contains(ip))
+                    .filter(own -> new Cidr(own.getAddress(), own.getNetworkPrefixLength()).hasInSubnet(ip))
                     .mapToInt(InterfaceAddress::getNetworkPrefixLength)
                     .max();
         } catch (SocketException e) {

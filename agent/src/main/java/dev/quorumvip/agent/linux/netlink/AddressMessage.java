@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.api.Cidr;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -87,7 +88,7 @@ record AddressMessage(
             throw new PacketFormatException("neither IFA_LOCAL nor IFA_ADDRESS", start);
         }
         InetAddress ip = ip(family, start, address);
-        if (prefixLength > ip.getAddress().length * Byte.SIZE) {
+        if (prefixLength > Cidr.bits(ip)) {
             throw new PacketFormatException("ifa_prefixlen: " + prefixLength, start + 1);
         }
         // IFA_FLAGS has 32 bits and replaces the 8 bits of the header.

@@ -52,7 +52,29 @@ public final class NetlinkSocket implements AutoCloseable {
      * @throws NetlinkException if the kernel refuses
      */
     public static NetlinkSocket forRequests(Family family, Duration answerTimeout) throws NetlinkException {
-        NetlinkSocket socket = open(family, 0);
+        return withOptions(open(family, 0), answerTimeout);
+    }
+
+    /**
+     * The same with a bound socket that the process has inherited. Closing the result leaves {@code fd} open. Answers that the
+     * socket's last user has not read are discarded.
+     */
+    public static NetlinkSocket inherited(int fd, Family family, Duration answerTimeout) throws NetlinkException {
+        int own = Libc.dup(fd);
+        if (own < 0) {
+            throw new NetlinkException(Libc.errno(), "use the inherited netlink socket");
+        }
+        NetlinkSocket socket = withOptions(new NetlinkSocket(own, family), answerTimeout);
+        socket.discardPending();
+        return socket;
+    }
+
+    /** Opens a socket that receives the notifications of these netfilter groups. {@link #receive} waits at most {@code timeout}. */
+    public static NetlinkSocket forNetfilterEvents(int groups, Duration timeout) throws NetlinkException {
+        return withOptions(open(Family.NETFILTER, groups), timeout);
+    }
+
+    private static NetlinkSocket withOptions(NetlinkSocket socket, Duration answerTimeout) throws NetlinkException {
         // Errors then contain the reason in words, and do not repeat the request. Kernels before 4.12 ignore both
         // options.
         socket.setOption(Libc.SOL_NETLINK, Libc.NETLINK_EXT_ACK, 1);
@@ -129,6 +151,14 @@ public final class NetlinkSocket implements AutoCloseable {
     /** Returns the kernel's next datagram. Fails with EAGAIN if there is none. */
     byte[] receiveNow(String request) throws NetlinkException {
         return receive(request, Libc.MSG_DONTWAIT);
+    }
+
+    /** Discards the datagrams that are waiting. */
+    public void discardPending() {
+        byte[] ignored = new byte[1];
+        while (!closed && (Libc.recv(fd, ignored, 1, Libc.MSG_DONTWAIT) > 0 || Libc.errno() == Errno.ENOBUFS)) {
+            // Each call consumes a whole datagram.
+        }
     }
 
     private byte[] receive(String request, int flags) throws NetlinkException {

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.linux.netlink;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import dev.quorumvip.agent.serving.address.NextHop;
+import dev.quorumvip.api.Cidr;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> a
 
     /** Appends a route of the agent in the main table that drops the packets to one address in silence. */
     static NetlinkWriter writeBlackHole(NetlinkWriter out, InetAddress to, long metric) {
-        int bits = to.getAddress().length * Byte.SIZE;
+        int bits = Cidr.bits(to);
         return writeOurs(
                         out, to, bits, Rtnetlink.RT_SCOPE_UNIVERSE, Rtnetlink.RTN_BLACKHOLE, 0, Rtnetlink.RT_TABLE_MAIN)
                 .attributeU32(Rtnetlink.RTA_PRIORITY, metric);
@@ -98,13 +99,13 @@ record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> a
 
     /** Appends a rule of the agent: packets from this address use this routing table. */
     static NetlinkWriter writeOurRule(NetlinkWriter out, InetAddress from, long priority, long table) {
-        return lookUp(start(out, Rtnetlink.family(from), 0, from.getAddress().length * Byte.SIZE), priority, table)
+        return lookUp(start(out, Rtnetlink.family(from), 0, Cidr.bits(from)), priority, table)
                 .attribute(Rtnetlink.FRA_SRC, from.getAddress());
     }
 
     /** Appends a rule of the agent: this machine's own packets to this address use this routing table. */
     static NetlinkWriter writeOurRuleTo(NetlinkWriter out, InetAddress to, long priority, long table) {
-        return lookUp(start(out, Rtnetlink.family(to), to.getAddress().length * Byte.SIZE, 0), priority, table)
+        return lookUp(start(out, Rtnetlink.family(to), Cidr.bits(to), 0), priority, table)
                 .attribute(Rtnetlink.FRA_DST, to.getAddress())
                 .attributeText(Rtnetlink.FRA_IIFNAME, "lo");
     }
@@ -120,7 +121,7 @@ record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> a
 
     /** Appends the question which route a packet would take. */
     static NetlinkWriter writeQuestion(NetlinkWriter out, InetAddress from, InetAddress to) {
-        int bits = to.getAddress().length * Byte.SIZE;
+        int bits = Cidr.bits(to);
         return start(out, Rtnetlink.family(to), bits, bits)
                 .bytes(new byte[3]) // rtm_protocol, rtm_scope, rtm_type
                 .u32(Rtnetlink.RTM_F_FIB_MATCH) // the entry of the routing table, not the resolved route

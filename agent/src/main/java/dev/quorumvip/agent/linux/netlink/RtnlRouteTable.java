@@ -4,6 +4,7 @@ import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -189,7 +190,7 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     }
 
     private static int bits(InetAddress ip) {
-        return ip.getAddress().length * Byte.SIZE;
+        return Cidr.bits(ip);
     }
 
     private static NetlinkChannel.Change route(VipRoute route, int type, int ownFlags) {

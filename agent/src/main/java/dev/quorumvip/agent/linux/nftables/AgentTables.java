@@ -35,22 +35,32 @@ public final class AgentTables implements AutoCloseable {
         return ip.getHostAddress().replaceAll("[^0-9a-f]", "_");
     }
 
+    /** An owned copy counts under the name of its table. */
     public List<String> names() throws NetlinkException {
         return ruleset.tables().stream()
                 .map(Table::name)
                 .filter(AgentTables::isOfAnAgent)
+                .map(OwnerSocket::originalOf)
                 .distinct()
                 .toList();
     }
 
-    /** The cluster address of the agent that made the table. Empty for an elector, and for agents up to 0.2.0. */
+    /** Whether a socket still owns a copy of this table, or of the table for its ports. */
+    public boolean hasOwnedCopy(String table) throws NetlinkException {
+        return ruleset.tables().stream()
+                .map(Table::name)
+                .anyMatch(
+                        List.of(OwnerSocket.copyOf(table), OwnerSocket.copyOf(NftPortFilter.tableOf(table)))::contains);
+    }
+
+    /** The cluster address of the agent that made the table. Empty for an elector. */
     public Set<InetAddress> owner(String table) throws NetlinkException {
-        return ruleset.addresses(table, FenceTable.OWNER);
+        return addresses(table, FenceTable.OWNER);
     }
 
     /** The addresses that the table's process has bound, or was about to bind. */
     public Set<InetAddress> guarded(String table) throws NetlinkException {
-        return ruleset.addresses(table, FenceTable.GUARDED);
+        return addresses(table, FenceTable.GUARDED);
     }
 
     /** Whether the table's process has stopped cleanly, or was killed minutes ago. */
@@ -62,7 +72,7 @@ public final class AgentTables implements AutoCloseable {
     public Set<InetAddress> knownVips() throws NetlinkException {
         Set<InetAddress> all = new HashSet<>();
         for (String table : names()) {
-            all.addAll(ruleset.addresses(table, FenceTable.FENCED));
+            all.addAll(addresses(table, FenceTable.FENCED));
         }
         return all;
     }
@@ -72,14 +82,22 @@ public final class AgentTables implements AutoCloseable {
         Set<InetAddress> all = new HashSet<>();
         for (String table : names()) {
             if (!isEmpty(table, FenceTable.FENCING)) {
-                all.addAll(ruleset.addresses(table, FenceTable.FENCED));
+                all.addAll(addresses(table, FenceTable.FENCED));
             }
         }
         return all;
     }
 
+    private Set<InetAddress> addresses(String table, String set) throws NetlinkException {
+        Set<InetAddress> all = ruleset.addresses(table, set);
+        all.addAll(ruleset.addresses(OwnerSocket.copyOf(table), set));
+        return all;
+    }
+
     private boolean isEmpty(String table, String set) throws NetlinkException {
-        return ruleset.keys(new Table(PacketFamily.IPV4.number(), table), set).isEmpty();
+        int ip = PacketFamily.IPV4.number();
+        return ruleset.keys(new Table(ip, table), set).isEmpty()
+                && ruleset.keys(new Table(ip, OwnerSocket.copyOf(table)), set).isEmpty();
     }
 
     @Override

@@ -16,20 +16,22 @@ import java.util.UUID;
 
 /**
  * The rules that execute {@link GateCommand}s. They change the fence's sets from the packet path, which takes no lock
- * (docs/adr/0009). For IPv4:
+ * (docs/adr/0003). For IPv4:
  *
  * <pre>
  * chain control: iif lo ip protocol 253 SECRET goto commands
  * chain commands:
  *   update @agent { meta protocol timeout 5m }
  *   PERMIT 12 add @permits { ip saddr timeout 12ms }     and one rule for each other permit
- *   ip saddr != @permits drop
+ *   ip saddr != @permits accept
  *   GUARD add @guarded { ip daddr }                      and one rule for each other verb
  *   BEGIN add @lease { meta protocol timeout LONGEST }
- *   meta protocol != @lease drop
+ *   meta protocol != @lease accept
  *   486 update @lease { meta protocol timeout 486ms }    and one rule for each other step
- *   drop
+ * chain discard: iif lo ip protocol 253 SECRET drop
  * </pre>
+ *
+ * A later chain drops the command, so that both a table and its {@linkplain OwnerSocket owned copy} execute it.
  *
  * @param steps the available lease timeouts in milliseconds; each needs a rule, because a rule's timeout is constant
  */
@@ -48,17 +50,13 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
 
     /**
      * Creates a chain with steps for leases of this duration. A round is usually confirmed within a millisecond or two, so the
-     * steps are dense just below a full lease, both with and without NTP slewing. The other steps are a sixteenth of the lease
-     * apart.
+     * steps are dense just below a full lease. The other steps are a sixteenth of the lease apart.
      */
     static CommandChain forLease(Duration lease) {
         long whole = lease.toNanos();
         NavigableSet<Integer> steps = new TreeSet<>();
         for (long used = whole / 256; used < whole; used += Math.min(used, whole / 16)) {
             steps.add(timeout(ClockSlew.within(whole - used), PERMITS.getFirst()));
-            if (used <= whole / 16) {
-                steps.add(timeout(whole - used, PERMITS.getFirst()));
-            }
         }
         return new CommandChain(UUID.randomUUID(), steps.tailSet((int) FenceTable.TICK.toMillis(), true));
     }
@@ -74,25 +72,34 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
         changes.add(new NftChange.NewRegularChain(family.number(), COMMANDS));
         changes.add(new NftChange.FlushChain(family.number(), COMMANDS));
         commands(family).forEach(rule -> changes.add(new NftChange.NewRule(family.number(), COMMANDS, rule)));
-        // The first hook of ARP has the same number. The priority is before the gates of all agents on this machine.
-        Gate control = new Gate("control", Nft.NF_INET_PRE_ROUTING, Gate.FIRST - 1, 0, 0);
-        changes.addAll(FenceTable.chain(family, "filter", control, List.of(rule -> {
-            Expressions.meta(rule, Nft.NFT_META_IIF);
-            Expressions.compare(rule, Nft.NFT_CMP_EQ, Netlink.words(LOOPBACK));
-            acceptCommand(rule, family);
-        })));
-        if (Route.of(family).contains(Route.OUTPUT)) {
-            Gate output = new Gate("control_output", Nft.NF_INET_LOCAL_OUT, Gate.FIRST - 1, 0, 0);
-            changes.addAll(FenceTable.chain(family, "filter", output, List.of(rule -> acceptCommand(rule, family))));
+        for (Route route : Route.of(family)) {
+            if (route != Route.TRANSACTION) {
+                // The priorities are before the gates of all agents on this machine.
+                changes.addAll(
+                        hook(family, route, "control", Gate.FIRST - 2, rule -> Expressions.goTo(rule, COMMANDS)));
+                changes.addAll(
+                        hook(family, route, "discard", Gate.FIRST - 1, rule -> Expressions.verdict(rule, Nft.NF_DROP)));
+            }
         }
         return changes;
     }
 
-    private void acceptCommand(NetlinkWriter rule, PacketFamily family) {
-        GateCommand.Marker marker = GateCommand.marker(family);
-        onlyWith(rule, marker.offset(), marker.value().bytes());
-        onlyWith(rule, GateCommand.SECRET_AT, GateCommand.bytes(secret));
-        Expressions.goTo(rule, COMMANDS);
+    /** A chain that applies {@code action} to the commands that come by this route. */
+    private List<NftChange> hook(PacketFamily family, Route route, String name, int priority, Content action) {
+        // The first hook of ARP has the same number as prerouting.
+        Gate gate = route == Route.LOOPBACK
+                ? new Gate(name, Nft.NF_INET_PRE_ROUTING, priority, 0, 0)
+                : new Gate(name + "_output", Nft.NF_INET_LOCAL_OUT, priority, 0, 0);
+        return FenceTable.chain(family, "filter", gate, List.of(rule -> {
+            if (route == Route.LOOPBACK) {
+                Expressions.meta(rule, Nft.NFT_META_IIF);
+                Expressions.compare(rule, Nft.NFT_CMP_EQ, Netlink.words(LOOPBACK));
+            }
+            GateCommand.Marker marker = GateCommand.marker(family);
+            onlyWith(rule, marker.offset(), marker.value().bytes());
+            onlyWith(rule, GateCommand.SECRET_AT, GateCommand.bytes(secret));
+            action.writeTo(rule);
+        }));
     }
 
     private List<Content> commands(PacketFamily family) {
@@ -104,13 +111,13 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
                 onlyWith(rule, GateCommand.MILLIS_AT, Key.of(millis).bytes());
                 load(rule, family.sourceOffset(), family.addressLength());
                 Expressions.changeSet(rule, Nft.NFT_DYNSET_OP_ADD, FenceTable.PERMITS, millis);
-                Expressions.verdict(rule, Nft.NF_DROP);
+                Expressions.verdict(rule, Nft.NF_ACCEPT);
             });
         }
         rules.add(rule -> {
             load(rule, family.sourceOffset(), family.addressLength());
             Expressions.lookup(rule, FenceTable.PERMITS, Nft.NFT_LOOKUP_F_INV);
-            Expressions.verdict(rule, Nft.NF_DROP);
+            Expressions.verdict(rule, Nft.NF_ACCEPT);
         });
         for (Verb verb : List.of(Verb.GUARD, Verb.UNGUARD, Verb.GRANT, Verb.REVOKE, Verb.FENCE)) {
             if (verb != Verb.FENCE || PacketFamily.IP.contains(family)) {
@@ -129,16 +136,15 @@ record CommandChain(UUID secret, NavigableSet<Integer> steps) {
         });
         rules.add(rule -> {
             Expressions.lookupTimer(rule, FenceTable.LEASE, Nft.NFT_LOOKUP_F_INV);
-            Expressions.verdict(rule, Nft.NF_DROP);
+            Expressions.verdict(rule, Nft.NF_ACCEPT);
         });
         for (int millis : steps.reversed()) {
             rules.add(rule -> {
                 onlyWith(rule, GateCommand.MILLIS_AT, Key.of(millis).bytes());
                 timer(rule, Nft.NFT_DYNSET_OP_UPDATE, FenceTable.LEASE, millis);
-                Expressions.verdict(rule, Nft.NF_DROP);
+                Expressions.verdict(rule, Nft.NF_ACCEPT);
             });
         }
-        rules.add(rule -> Expressions.verdict(rule, Nft.NF_DROP));
         return rules;
     }
 

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The content of the fence's tables, one for each {@link PacketFamily}, and the changes to it. */
@@ -67,15 +68,31 @@ final class FenceTable {
             String table,
             Optional<InetAddress> owner,
             CommandChain commands,
-            Collection<InetAddress> guarded,
+            Supplier<Collection<InetAddress>> guarded,
             Collection<InetAddress> fenced) {}
 
     /** Creates the tables, in place of any that exist, with closed gates. */
     static List<NftChange> anew(Content content) {
-        List<NftChange> changes = new ArrayList<>(gone(PacketFamily.ALL));
+        return create(gone(PacketFamily.ALL), content);
+    }
+
+    /** The same, but the owned copies keep their lease and their grants. */
+    static List<NftChange> restored(Content content) {
+        return create(gone(PacketFamily.ALL, false), content);
+    }
+
+    private static List<NftChange> create(List<NftChange> before, Content content) {
+        List<NftChange> changes = new ArrayList<>(before);
         changes.addAll(repair(content));
-        changes.addAll(
-                forEachFamily(family -> NftChange.adding(family.number(), GUARDED, keysOf(family, content.guarded()))));
+        Collection<InetAddress> guarded = content.guarded().get();
+        changes.addAll(forEachFamily(family -> NftChange.adding(family.number(), GUARDED, keysOf(family, guarded))));
+        return changes;
+    }
+
+    /** Creates the family's table with the set {@code guarded}, if they are missing. */
+    static List<NftChange> withOneSet(PacketFamily family) {
+        List<NftChange> changes = new ArrayList<>(List.of(new NftChange.NewTable(family.number())));
+        addressSet(changes, family, GUARDED, Nft.NFT_SET_EVAL);
         return changes;
     }
 
@@ -190,9 +207,14 @@ final class FenceTable {
 
     /** Deletes the tables, if there are any. Deleting a missing table fails, so each is added first. */
     static List<NftChange> gone(List<PacketFamily> families) {
+        return gone(families, true);
+    }
+
+    static List<NftChange> gone(List<PacketFamily> families, boolean withOwnedCopies) {
         return families.stream()
-                .<NftChange>flatMap(family ->
-                        Stream.of(new NftChange.NewTable(family.number()), new NftChange.DeleteTable(family.number())))
+                .<NftChange>flatMap(family -> Stream.of(
+                        new NftChange.NewTable(family.number()),
+                        new NftChange.DeleteTable(family.number(), withOwnedCopies)))
                 .toList();
     }
 
@@ -214,16 +236,10 @@ final class FenceTable {
         return changes;
     }
 
-    /** Adds each element before it deletes it, so that only a missing table is an error. */
     static List<NftChange> unfence(Collection<InetAddress> ips) {
-        List<NftChange> changes = new ArrayList<>();
-        for (NftChange change : fence(ips)) {
-            if (change instanceof NftChange.AddElements added) {
-                changes.add(added);
-                changes.add(new NftChange.DeleteElements(added.family(), FENCED, added.keys()));
-            }
-        }
-        return changes;
+        return PacketFamily.IP.stream()
+                .flatMap(family -> NftChange.deleting(family.number(), FENCED, keysOf(family, ips)).stream())
+                .toList();
     }
 
     private static List<NftChange> forEachFamily(Function<PacketFamily, List<NftChange>> changes) {

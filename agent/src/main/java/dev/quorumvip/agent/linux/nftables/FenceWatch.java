@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>When VIPs are defined, it fences their addresses, except those of Kubernetes Services.
- *   <li>When another program has changed the ruleset, it restores what is missing.
+ *   <li>When another program has changed the ruleset, it restores what is missing, and lost tables at once.
  *   <li>While another program uses NAT on this machine, it adds the chains that need connection tracking.
  *   <li>After a VIP is bound or removed, it deletes stale conntrack entries.
  * </ul>
@@ -73,6 +74,7 @@ final class FenceWatch implements AutoCloseable {
     private final Map<InetAddress, Long> moved = new ConcurrentHashMap<>();
 
     private volatile Coverage coverage = new Coverage(Set.of(), Set.of());
+    private volatile Set<InetAddress> toBlock = Set.of();
     private volatile boolean covered;
     private volatile boolean current;
     private volatile Set<InetAddress> ofKubeProxy = Set.of();
@@ -80,6 +82,7 @@ final class FenceWatch implements AutoCloseable {
 
     // Confined to the worker thread.
     private Set<InetAddress> inherited = Set.of();
+    private @Nullable RulesetEvents events;
     private int roundsCurrent;
     private int othersCommits;
     private long nextSurveyNanos = System.nanoTime();
@@ -87,22 +90,34 @@ final class FenceWatch implements AutoCloseable {
     private boolean trackingChainsChecked;
     private boolean warnedOfFlowtable;
 
-    /** @param worker has one thread, and is shut down by {@link #close} */
-    FenceWatch(NftFence fence, String table, Ruleset ruleset, ScheduledExecutorService worker) throws NetlinkException {
+    /**
+     * @param kernel the fence's channel, which the fence closes
+     * @param worker has one thread, and is shut down by {@link #close}
+     */
+    FenceWatch(NftFence fence, NftChannel kernel, Ruleset ruleset, ScheduledExecutorService worker) {
         this.worker = worker;
         this.fence = fence;
-        this.table = table;
+        this.table = kernel.tables().getFirst();
         this.ruleset = ruleset;
         this.nat = new MachineNat(ruleset);
-        this.kernel = NftChannel.open(table);
+        this.kernel = kernel;
     }
 
     /** The worker runs in the network namespace of the calling thread. */
     void start() {
         inherited = Set.copyOf(fence.fenced());
         moved(inherited);
+        worker.execute(() -> attempt(
+                () -> events = RulesetEvents.start("fence-events", worker, () -> attempt(this::restoreIfLost))));
         var unused =
                 worker.scheduleWithFixedDelay(() -> attempt(this::round), 0, ROUND.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void block(Set<InetAddress> ips) {
+        if (!ips.equals(toBlock)) {
+            toBlock = Set.copyOf(ips);
+            wake();
+        }
     }
 
     void cover(Coverage vips) {
@@ -205,6 +220,12 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
+    private void restoreIfLost() throws NetlinkException {
+        if (!fence.areOurs(ruleset)) {
+            rearm();
+        }
+    }
+
     /** Checks first, so that the node refuses VIPs while the repair waits for another program's transaction. */
     private void rearm() throws NetlinkException {
         fence.checkHandles();
@@ -228,6 +249,7 @@ final class FenceWatch implements AutoCloseable {
                 fence.repair(kernel, ruleset);
             }
         }
+        fence.blockNow(toBlock.stream().filter(this::isToBeFenced).collect(Collectors.toSet()));
         keepTrackingChains();
         deleteOutdatedConnections();
     }
@@ -351,6 +373,10 @@ final class FenceWatch implements AutoCloseable {
             return;
         }
         worker.execute(() -> {
+            if (events != null) {
+                events.close();
+            }
+            toBlock = Set.of();
             moved.replaceAll((ip, since) -> since - ROUNDS_UNTIL_GONE);
             attempt(this::follow);
             attempt(this::release);
@@ -358,7 +384,6 @@ final class FenceWatch implements AutoCloseable {
         worker.shutdown();
         try {
             if (worker.awaitTermination(ROUND.toMillis(), TimeUnit.MILLISECONDS)) {
-                kernel.close();
                 ruleset.close();
             }
         } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.linux.InternetChecksum;
+import dev.quorumvip.agent.model.protocol.InternetChecksum;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -3,9 +3,12 @@ package dev.quorumvip.agent.linux.nftables;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>With a permit that was added at c and seen at a ≥ c, a lease timeout of at most (deadline − a − p) starts at e &lt; c +
- *       p, and so ends before the deadline. Where NTP may slow down the kernel's clock, their sum is shortened accordingly
+ *       p, and so ends before the deadline. NTP may slow down the kernel's clock, so their sum is shortened accordingly
  *       ({@link MonotonicClock#timeoutWithin}).
  *   <li>A change of a gate returns only when its commands have visibly taken effect, or their permit has expired. No change can
  *       therefore undo a later one.
  *   <li>A running lease may look like the effect of a command that is still in flight. A running lease therefore only receives an
- *       {@code EXTEND}, which cannot revive it. {@code docs/model/fence.pml} checks all this.
+ *       {@code EXTEND}, which cannot revive it. {@code model/fence.pml} checks all this.
  * </ul>
  */
 final class GateControl {
@@ -47,6 +50,7 @@ final class GateControl {
     private final PacketPath kernel;
     private final CommandChain chain;
     private final MonotonicClock clock;
+    private final Map<PacketFamily, FenceFault> byTransactions = new ConcurrentSkipListMap<>();
     private int permits;
 
     GateControl(PacketPath kernel, CommandChain chain, MonotonicClock clock) {
@@ -68,12 +72,33 @@ final class GateControl {
     /** Tries each route once, and keeps the first that works. */
     boolean findRoute(PacketFamily family) throws NetlinkException {
         for (PacketPath.Route route : PacketPath.Route.of(family)) {
+            FenceFault fault = route == PacketPath.Route.TRANSACTION ? kernel.diagnose(family) : null;
+            if (fault == FenceFault.IPV6_DISABLED) {
+                break;
+            }
             kernel.use(family, route);
             if (answers(family)) {
+                byTransactions.compute(family, (same, before) -> fault);
                 return true;
             }
         }
+        byTransactions.remove(family);
         return false;
+    }
+
+    /** Why some commands are sent as transactions; empty if none are. Any thread may call it. */
+    Optional<FenceFault> whyTransactions() {
+        return byTransactions.values().stream().findFirst();
+    }
+
+    /** Returns to packets where they work again. */
+    void preferPackets() throws NetlinkException {
+        for (PacketFamily family : List.copyOf(byTransactions.keySet())) {
+            FenceFault fault = kernel.diagnose(family);
+            if (fault != FenceFault.LOOPBACK_DOWN && fault != FenceFault.LOOPBACK_WITHOUT_ARP) {
+                var unused = findRoute(family);
+            }
+        }
     }
 
     /** Adds a permit. One that may have expired during a pause is inconclusive, and is repeated. */
@@ -130,7 +155,7 @@ final class GateControl {
     /** The remaining lease time in milliseconds, or null if there is no lease. */
     private @Nullable Integer leaseLeft(PacketFamily family) throws NetlinkException {
         Key lease = FenceTable.protocol(family).getFirst();
-        return kernel.find(family, FenceTable.LEASE, List.of(lease)).get(lease);
+        return kernel.findInBoth(family, FenceTable.LEASE, List.of(lease)).get(lease);
     }
 
     /**
@@ -156,7 +181,9 @@ final class GateControl {
         if (permit == null) {
             return keys;
         }
-        keys.forEach(key -> kernel.send(new GateCommand(family, chain.secret(), verb, permit, 0, key)));
+        kernel.sendAll(keys.stream()
+                .map(key -> new GateCommand(family, chain.secret(), verb, permit, 0, key))
+                .toList());
         List<Key> left = undone(family, verb, keys);
         for (boolean permitted = true; permitted && !left.isEmpty(); left = undone(family, verb, left)) {
             permitted = stillExists(family, permit);
@@ -165,7 +192,8 @@ final class GateControl {
     }
 
     private List<Key> undone(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
-        Map<Key, Integer> found = kernel.find(family, verb.set(), keys);
+        Map<Key, Integer> found =
+                verb.deletes() ? kernel.find(family, verb.set(), keys) : kernel.findInBoth(family, verb.set(), keys);
         return keys.stream()
                 .filter(key -> found.containsKey(key) == verb.deletes())
                 .toList();

@@ -15,13 +15,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends commands as packets. The loopback interface is the only way from a process into a hook of the {@code arp} family. Reads
+ * Sends commands as packets, or else as transactions. The loopback interface is the only way from a process into a hook of the {@code arp} family. Reads
  * the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in
  * {@code net/netfilter/nf_tables_api.c}). Not thread-safe.
  */
 final class LoopbackPath implements PacketPath {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopbackPath.class);
+
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofNanos(250_000);
     private static final String WHAT = "read the nftables table";
@@ -29,20 +33,22 @@ final class LoopbackPath implements PacketPath {
     private final NetlinkSocket netlink;
     private final CommandSockets sockets;
     private final Map<PacketFamily, Route> routes = new EnumMap<>(PacketFamily.class);
-    private final String table;
+    private final NftChannel transactions;
+    private final int longestLeaseMillis;
     private int sequence;
 
-    private LoopbackPath(NetlinkSocket netlink, CommandSockets sockets, String table) {
+    private LoopbackPath(NetlinkSocket netlink, CommandSockets sockets, NftChannel transactions, CommandChain chain) {
         this.netlink = netlink;
         this.sockets = sockets;
-        this.table = table;
+        this.transactions = transactions;
+        this.longestLeaseMillis = chain.steps().last();
     }
 
-    /** Opens the path in the network namespace of the calling thread. */
-    static LoopbackPath open(String table) throws NetlinkException {
+    /** Opens the path to the channel's tables, in the network namespace of the calling thread. It does not close the channel. */
+    static LoopbackPath open(NftChannel transactions, CommandChain chain) throws NetlinkException {
         NetlinkSocket netlink = NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT);
         try {
-            return new LoopbackPath(netlink, new CommandSockets(), table);
+            return new LoopbackPath(netlink, new CommandSockets(), transactions, chain);
         } catch (NetlinkException e) {
             netlink.close();
             throw e;
@@ -51,7 +57,22 @@ final class LoopbackPath implements PacketPath {
 
     @Override
     public void send(GateCommand command) {
-        sockets.send(command, routes.getOrDefault(command.family(), Route.LOOPBACK));
+        sendAll(List.of(command));
+    }
+
+    @Override
+    public void sendAll(List<GateCommand> commands) {
+        Route route = routes.getOrDefault(commands.getFirst().family(), Route.LOOPBACK);
+        if (route != Route.TRANSACTION) {
+            commands.forEach(command -> sockets.send(command, route));
+            return;
+        }
+        try {
+            var unused = transactions.commitUnlessMissing(CommandTransaction.of(commands, longestLeaseMillis));
+        } catch (NetlinkException e) {
+            // The caller reads the result back, as for a lost packet.
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("the kernel refused a command of the fence");
+        }
     }
 
     @Override
@@ -66,11 +87,35 @@ final class LoopbackPath implements PacketPath {
 
     @Override
     public Map<Key, Integer> find(PacketFamily family, String set, List<Key> keys) throws NetlinkException {
+        Map<Key, Integer> found = new HashMap<>();
+        for (String table : transactions.tables()) {
+            if (found.size() < keys.size()) {
+                find(table, family, set, keys).forEach(found::putIfAbsent);
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public Map<Key, Integer> findInBoth(PacketFamily family, String set, List<Key> keys) throws NetlinkException {
+        List<String> tables = transactions.tables();
+        Map<Key, Integer> found = find(tables.getFirst(), family, set, keys);
+        if (tables.size() > 1 && !found.isEmpty()) {
+            Map<Key, Integer> inCopy = find(tables.getLast(), family, set, keys);
+            found.keySet().retainAll(inCopy.keySet());
+            found.replaceAll((key, millis) -> Math.min(millis, inCopy.getOrDefault(key, millis)));
+        }
+        return found;
+    }
+
+    private Map<Key, Integer> find(String table, PacketFamily family, String set, List<Key> keys)
+            throws NetlinkException {
         // A request for several elements would stop at the first missing one.
         List<NetlinkWriter> requests = keys.stream()
                 .map(key -> NftChannel.elements(
-                        request(Nft.NFT_MSG_GETSETELEM, family).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set),
+                        request(Nft.NFT_MSG_GETSETELEM, family, table).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set),
                         List.of(key),
+                        0,
                         0))
                 .toList();
         Map<Key, Integer> found = new HashMap<>();
@@ -86,7 +131,8 @@ final class LoopbackPath implements PacketPath {
     public int handle(PacketFamily family) throws NetlinkException {
         int[] handle = {0};
         ask(
-                List.of(request(Nft.NFT_MSG_GETTABLE, family)),
+                List.of(request(
+                        Nft.NFT_MSG_GETTABLE, family, transactions.tables().getFirst())),
                 (number, answer) -> handle[0] = answer.number(Nft.NFTA_TABLE_HANDLE));
         return handle[0];
     }
@@ -102,7 +148,7 @@ final class LoopbackPath implements PacketPath {
         netlink.close();
     }
 
-    private NetlinkWriter request(int type, PacketFamily family) {
+    private static NetlinkWriter request(int type, PacketFamily family, String table) {
         return NftChannel.generic(Nft.NFNL_SUBSYS_NFTABLES << 8 | type, Netlink.NLM_F_REQUEST, family.number(), 0)
                 .attributeText(Nft.NFTA_TABLE_NAME, table);
     }

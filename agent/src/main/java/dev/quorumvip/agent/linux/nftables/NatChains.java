@@ -18,7 +18,7 @@ import java.util.List;
  * fib daddr type != local fib daddr . iif type != local ACTION
  * </pre>
  *
- * Such a packet may leave the machine with its destination unchanged, and nothing else (docs/adr/0035).
+ * Such a packet may leave the machine with its destination unchanged, and nothing else (docs/adr/0004).
  */
 final class NatChains {
     /** After the gate, and before everything else. */

@@ -7,10 +7,10 @@ final class Nft {
     static final int NFNL_MSG_BATCH_BEGIN = 16;
     static final int NFNL_MSG_BATCH_END = 17;
     static final int NFNETLINK_V0 = 0;
+    static final int NFNLGRP_NFTABLES = 7;
 
     // linux/netfilter.h
     static final int NFPROTO_INET = 1;
-    static final int NFPROTO_NETDEV = 5;
     static final int NF_INET_PRE_ROUTING = 0;
     static final int NF_INET_LOCAL_IN = 1;
     static final int NF_INET_FORWARD = 2;
@@ -46,6 +46,7 @@ final class Nft {
     static final int NFTA_TABLE_FLAGS = 2;
     static final int NFTA_TABLE_HANDLE = 4;
     static final int NFT_TABLE_F_DORMANT = 1;
+    static final int NFT_TABLE_F_OWNER = 2;
 
     // chains
     static final int NFTA_CHAIN_NAME = 3;

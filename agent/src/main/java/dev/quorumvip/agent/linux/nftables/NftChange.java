@@ -12,8 +12,12 @@ sealed interface NftChange {
     /** No error if there is one of the name. */
     record NewTable(int family) implements NftChange {}
 
-    /** Deletes a table with its content. Fails with ENOENT if there is none. */
-    record DeleteTable(int family) implements NftChange {}
+    /**
+     * Deletes a table with its content. Fails with ENOENT if there is none.
+     *
+     * @param withOwnedCopy false to leave the table's {@linkplain OwnerSocket owned copy} in effect
+     */
+    record DeleteTable(int family, boolean withOwnedCopy) implements NftChange {}
 
     /**
      * No error if there is one of the name.
@@ -56,6 +60,9 @@ sealed interface NftChange {
         }
     }
 
+    /** Adds an element that expires before its timeout has passed, so that rules can later extend it up to that timeout. */
+    record AddTimer(int family, String set, Key key, long timeoutMillis, long expiresMillis) implements NftChange {}
+
     /**
      * Deletes elements. Fails with ENOENT if one does not exist or has expired.
      *
@@ -83,6 +90,16 @@ sealed interface NftChange {
         return changes;
     }
 
+    /** Deletes elements, however many. Adds each one first, so that only a missing set is an error. */
+    static List<NftChange> deleting(int family, String set, List<Key> keys) {
+        List<NftChange> changes = new ArrayList<>();
+        for (NftChange change : adding(family, set, keys)) {
+            changes.add(change);
+            changes.add(new DeleteElements(family, set, ((AddElements) change).keys()));
+        }
+        return changes;
+    }
+
     /** A description, for the exception if the kernel refuses the change. */
     default String words() {
         return switch (this) {
@@ -96,6 +113,7 @@ sealed interface NftChange {
             case NewRule(int f, String chain, var e) -> "add a rule to nftables chain '" + chain + "'";
             case AddElements(int f, String set, List<Key> keys, long t) ->
                 "add " + words(keys) + " to nftables set '" + set + "'";
+            case AddTimer timer -> "add an element to nftables set '" + timer.set() + "'";
             case DeleteElements(int f, String set, List<Key> keys) ->
                 "delete " + words(keys) + " from nftables set '" + set + "'";
             case FlushSet(int f, String set) -> "flush nftables set '" + set + "'";

@@ -1,75 +1,50 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.Netlink;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
-import dev.quorumvip.agent.linux.netlink.NetlinkMessage;
-import dev.quorumvip.agent.linux.netlink.NetlinkSocket;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
-import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import java.io.ByteArrayOutputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Transactions on the tables of one name over a raw nfnetlink socket. The kernel takes a batch of messages as one transaction
- * ({@code nfnetlink_rcv_batch()} in {@code net/netfilter/nfnetlink.c}).
- */
+/** Transactions on the tables of one name. Each also changes their {@linkplain OwnerSocket owned copies}, if any. Thread-safe. */
 final class NftChannel implements NftTransactions {
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
-    private static final int SEQUENCE_MAX = 1 << 30;
     private static final int USUAL_BATCH_BYTES = 640;
-    private static final String WHAT = "change the nftables table";
 
-    private final NetlinkSocket socket;
-    private final String table;
+    private final BatchSocket socket;
+    private final boolean shared;
+    private final List<String> tables;
     private final AtomicInteger commits = new AtomicInteger();
-    private int lastSequence;
 
-    private NftChannel(NetlinkSocket socket, String table) {
+    private NftChannel(BatchSocket socket, boolean shared, List<String> tables) {
         this.socket = socket;
-        this.table = table;
+        this.shared = shared;
+        this.tables = tables;
     }
 
-    /** In the network namespace of the calling thread. */
+    /** A channel with its own socket, in the network namespace of the calling thread. */
     static NftChannel open(String table) throws NetlinkException {
-        return new NftChannel(NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT), table);
+        return new NftChannel(BatchSocket.open(), false, List.of(table));
+    }
+
+    /** A channel that makes each change in all of these tables, and does not close the socket. */
+    static NftChannel over(BatchSocket socket, List<String> tables) {
+        return new NftChannel(socket, true, tables);
+    }
+
+    /** The names of the tables that each change applies to. */
+    List<String> tables() {
+        return tables;
     }
 
     @Override
     public OptionalInt commitUnlessMissing(List<NftChange> changes) throws NetlinkException {
-        int first = lastSequence > SEQUENCE_MAX ? 1 : lastSequence + 1;
-        lastSequence = first + changes.size() + 1;
-        socket.send(encode(changes, first), WHAT);
-        OptionalInt missing = OptionalInt.empty();
-        boolean complete = false;
-        try {
-            while (!complete) {
-                for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(WHAT))) {
-                    int change = message.sequence() - first - 1; // -1 for the batch as a whole
-                    if (message.type() != Netlink.NLMSG_ERROR || change < -1 || change >= changes.size()) {
-                        continue;
-                    }
-                    complete |= change == changes.size() - 1;
-                    int errno = -message.payload().i32("error");
-                    if (errno == Errno.ENOENT && change >= 0) {
-                        missing = missing.isPresent() ? missing : OptionalInt.of(change);
-                    } else if (errno != 0) {
-                        // All of it was refused; what else is answered is passed over by its sequence number later.
-                        throw new NetlinkException(
-                                errno, changes.get(Math.max(0, change)).words());
-                    }
-                }
-            }
-            if (missing.isEmpty()) {
-                commits.incrementAndGet();
-            }
-            return missing;
-        } catch (PacketFormatException e) {
-            throw new NetlinkException(WHAT, e);
+        OptionalInt missing = socket.commit(changes, first -> encode(changes, first));
+        if (missing.isEmpty()) {
+            commits.incrementAndGet();
         }
+        return missing;
     }
 
     /** How many transactions have succeeded. Any thread may call it. */
@@ -79,7 +54,9 @@ final class NftChannel implements NftTransactions {
 
     @Override
     public void close() {
-        socket.close();
+        if (!shared) {
+            socket.close();
+        }
     }
 
     /**
@@ -92,26 +69,36 @@ final class NftChannel implements NftTransactions {
         border(Nft.NFNL_MSG_BATCH_BEGIN).appendTo(bytes, first);
         int sequence = first;
         for (NftChange change : changes) {
-            boolean last = sequence == first + changes.size() - 1;
-            message(change, last ? Netlink.NLM_F_ACK : 0).appendTo(bytes, ++sequence);
+            boolean last = ++sequence == first + changes.size();
+            List<String> names =
+                    change instanceof NftChange.DeleteTable t && !t.withOwnedCopy() ? tables.subList(0, 1) : tables;
+            for (String table : names) {
+                int flags = last && table.equals(names.getLast()) ? Netlink.NLM_F_ACK : 0;
+                message(table, change, flags).appendTo(bytes, sequence);
+            }
         }
         border(Nft.NFNL_MSG_BATCH_END).appendTo(bytes, sequence + 1);
         return bytes.toByteArray();
     }
 
-    private NetlinkWriter message(NftChange change, int flags) {
+    private static NetlinkWriter message(String table, NftChange change, int flags) {
         return switch (change) {
-            case NftChange.NewTable t -> start(t, Nft.NFT_MSG_NEWTABLE, flags | Netlink.NLM_F_CREATE);
-            case NftChange.DeleteTable t -> start(t, Nft.NFT_MSG_DELTABLE, flags);
+            case NftChange.NewTable t -> {
+                NetlinkWriter message = start(table, t, Nft.NFT_MSG_NEWTABLE, flags | Netlink.NLM_F_CREATE);
+                yield OwnerSocket.isCopy(table)
+                        ? message.attributeBe32(Nft.NFTA_TABLE_FLAGS, Nft.NFT_TABLE_F_OWNER)
+                        : message;
+            }
+            case NftChange.DeleteTable t -> start(table, t, Nft.NFT_MSG_DELTABLE, flags);
             case NftChange.NewSet set ->
-                start(set, Nft.NFT_MSG_NEWSET, flags | Netlink.NLM_F_CREATE)
+                start(table, set, Nft.NFT_MSG_NEWSET, flags | Netlink.NLM_F_CREATE)
                         .attributeText(Nft.NFTA_SET_NAME, set.name())
                         .attributeBe32(Nft.NFTA_SET_FLAGS, set.flags())
                         .attributeBe32(Nft.NFTA_SET_KEY_TYPE, set.keyType())
                         .attributeBe32(Nft.NFTA_SET_KEY_LEN, set.keyLength())
                         .attributeBe32(Nft.NFTA_SET_ID, set.id());
             case NftChange.NewChain chain ->
-                start(chain, Nft.NFT_MSG_NEWCHAIN, flags | Netlink.NLM_F_CREATE)
+                start(table, chain, Nft.NFT_MSG_NEWCHAIN, flags | Netlink.NLM_F_CREATE)
                         .attributeText(Nft.NFTA_CHAIN_NAME, chain.name())
                         .attributeText(Nft.NFTA_CHAIN_TYPE, chain.type())
                         .attributeBe32(Nft.NFTA_CHAIN_POLICY, Nft.NF_ACCEPT)
@@ -120,31 +107,41 @@ final class NftChannel implements NftTransactions {
                                 hook -> hook.attributeBe32(Nft.NFTA_HOOK_HOOKNUM, chain.hook())
                                         .attributeBe32(Nft.NFTA_HOOK_PRIORITY, chain.priority()));
             case NftChange.NewRegularChain chain ->
-                start(chain, Nft.NFT_MSG_NEWCHAIN, flags | Netlink.NLM_F_CREATE)
+                start(table, chain, Nft.NFT_MSG_NEWCHAIN, flags | Netlink.NLM_F_CREATE)
                         .attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
             case NftChange.DeleteChain chain ->
-                start(chain, Nft.NFT_MSG_DELCHAIN, flags).attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
+                start(table, chain, Nft.NFT_MSG_DELCHAIN, flags).attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
             case NftChange.FlushChain chain ->
-                start(chain, Nft.NFT_MSG_DELRULE, flags).attributeText(Nft.NFTA_RULE_CHAIN, chain.name());
+                start(table, chain, Nft.NFT_MSG_DELRULE, flags).attributeText(Nft.NFTA_RULE_CHAIN, chain.name());
             case NftChange.NewRule rule ->
-                start(rule, Nft.NFT_MSG_NEWRULE, flags | Netlink.NLM_F_CREATE | Netlink.NLM_F_APPEND)
+                start(table, rule, Nft.NFT_MSG_NEWRULE, flags | Netlink.NLM_F_CREATE | Netlink.NLM_F_APPEND)
                         .attributeText(Nft.NFTA_RULE_CHAIN, rule.chain())
                         .nested(Nft.NFTA_RULE_EXPRESSIONS, rule.expressions());
             case NftChange.AddElements(int family, String set, List<Key> keys, long timeoutMillis) ->
-                elements(inSet(change, Nft.NFT_MSG_NEWSETELEM, flags | Netlink.NLM_F_CREATE, set), keys, timeoutMillis);
+                elements(
+                        inSet(table, change, Nft.NFT_MSG_NEWSETELEM, flags | Netlink.NLM_F_CREATE, set),
+                        keys,
+                        timeoutMillis,
+                        0);
+            case NftChange.AddTimer(int family, String set, Key key, long timeoutMillis, long expiresMillis) ->
+                elements(
+                        inSet(table, change, Nft.NFT_MSG_NEWSETELEM, flags | Netlink.NLM_F_CREATE, set),
+                        List.of(key),
+                        timeoutMillis,
+                        expiresMillis);
             case NftChange.DeleteElements(int family, String set, List<Key> keys) ->
-                elements(inSet(change, Nft.NFT_MSG_DELSETELEM, flags, set), keys, 0);
+                elements(inSet(table, change, Nft.NFT_MSG_DELSETELEM, flags, set), keys, 0, 0);
             // Without a list of elements it means all of them (nf_tables_delsetelem() in
             // net/netfilter/nf_tables_api.c).
-            case NftChange.FlushSet flush -> inSet(flush, Nft.NFT_MSG_DELSETELEM, flags, flush.set());
+            case NftChange.FlushSet flush -> inSet(table, flush, Nft.NFT_MSG_DELSETELEM, flags, flush.set());
         };
     }
 
-    private NetlinkWriter inSet(NftChange change, int type, int flags, String set) {
-        return start(change, type, flags).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set);
+    private static NetlinkWriter inSet(String table, NftChange change, int type, int flags, String set) {
+        return start(table, change, type, flags).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set);
     }
 
-    static NetlinkWriter elements(NetlinkWriter message, List<Key> keys, long timeoutMillis) {
+    static NetlinkWriter elements(NetlinkWriter message, List<Key> keys, long timeoutMillis, long expiresMillis) {
         return message.nested(Nft.NFTA_SET_ELEM_LIST_ELEMENTS, list -> {
             for (Key key : keys) {
                 list.nested(Nft.NFTA_LIST_ELEM, element -> {
@@ -155,13 +152,16 @@ final class NftChannel implements NftTransactions {
                     if (timeoutMillis > 0) {
                         element.attributeBe64(Nft.NFTA_SET_ELEM_TIMEOUT, timeoutMillis);
                     }
+                    if (expiresMillis > 0) {
+                        element.attributeBe64(Nft.NFTA_SET_ELEM_EXPIRATION, expiresMillis);
+                    }
                 });
             }
         });
     }
 
     /** The first attribute of every message is the table's name. */
-    private NetlinkWriter start(NftChange change, int type, int flags) {
+    private static NetlinkWriter start(String table, NftChange change, int type, int flags) {
         return generic((Nft.NFNL_SUBSYS_NFTABLES << 8) | type, Netlink.NLM_F_REQUEST | flags, change.family(), 0)
                 .attributeText(Nft.NFTA_TABLE_NAME, table);
     }

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,14 +37,15 @@ import org.slf4j.LoggerFactory;
  * interface is renamed, moved or enslaved to another, and tc(8) programs can redirect packets before that hook.
  *
  * <p>All transactions on a machine share one lock, which other programs may hold for minutes. So the methods of
- * {@link KernelFence} other than {@link #close} run no transactions, and use {@link GateControl}. Transactions only create and
+ * {@link KernelFence} other than {@link #close} use {@link GateControl}, which runs no transactions where packets work. Transactions create and
  * repair the tables. {@link FenceWatch} runs them on its own thread, and never while it holds this object's monitor.
  *
  * <p>Gates stay closed only if their agent was active in the last few minutes ({@link FenceTable#WITHOUT_AGENT}), which the set
  * {@code agent} records. Tables that were saved and reloaded at the next boot are therefore harmless.
  *
- * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call detects this from
- * the table handles. No gate then opens until the tables have been recreated with closed gates and no lease.
+ * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. Their
+ * {@linkplain OwnerSocket owned copies} stay in effect. The table handles show the loss, and no gate opens until the tables have
+ * been recreated. The lease and its grants then continue, unless a call has failed in between.
  *
  * <p>If commands stop reaching the tables of one address family, its lease is no longer extended, and the other family continues.
  * The failed family's old grants are revoked before it gets a lease again.
@@ -55,8 +58,7 @@ public final class NftFence implements KernelFence {
 
     /** The requirements of {@link #open}, for error messages. */
     public static final String NEEDS =
-            "CAP_NET_ADMIN and CAP_NET_RAW, the interface lo up and without NOARP, and Linux 5.4 or newer with "
-                    + "nft_fib and with nf_tables for arp, ip and ip6";
+            "CAP_NET_ADMIN, CAP_NET_RAW, and Linux 5.4 or newer with nft_fib and with nf_tables for arp, ip and ip6";
 
     private final NftTransactions transactions;
     private final PacketPath packets;
@@ -64,6 +66,9 @@ public final class NftFence implements KernelFence {
     private final MonotonicClock clock;
     private final String table;
     private final Set<InetAddress> guarded = ConcurrentHashMap.newKeySet();
+
+    /** The addresses that keep a gate while they are not held here. */
+    private final Set<InetAddress> blocked = ConcurrentHashMap.newKeySet();
 
     /** The addresses that may be granted in the kernel. */
     private final Set<InetAddress> granted = ConcurrentHashMap.newKeySet();
@@ -94,10 +99,9 @@ public final class NftFence implements KernelFence {
             PacketPath packets,
             String table,
             Optional<InetAddress> owner,
-            Duration lease,
+            CommandChain chain,
             MonotonicClock clock) {
-        CommandChain chain = CommandChain.forLease(lease);
-        this.content = new FenceTable.Content(table, owner, chain, guarded, fenced);
+        this.content = new FenceTable.Content(table, owner, chain, this::withGates, fenced);
         this.transactions = transactions;
         this.packets = packets;
         this.control = new GateControl(packets, chain, clock);
@@ -115,7 +119,7 @@ public final class NftFence implements KernelFence {
      *     ETIMEDOUT if commands for IPv4 have no effect
      */
     public static NftFence open(String table, Duration lease, MonotonicClock clock) throws NetlinkException {
-        return connect(table, Optional.empty(), lease, clock).create();
+        return connect(NftChannel.open(table), Optional.empty(), lease, clock).create();
     }
 
     /**
@@ -124,14 +128,17 @@ public final class NftFence implements KernelFence {
      *
      * @param owner the agent's cluster address; empty for an elector
      */
-    public static NftFence watched(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
+    public static NftFence watched(
+            String table, Optional<InetAddress> owner, OwnerSocket copies, Duration lease, MonotonicClock clock)
             throws NetlinkException {
         Ruleset ruleset = new Ruleset();
         try {
             Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
-            NftFence fence = connect(table, owner, lease, clock);
+            inherited.addAll(ruleset.addresses(OwnerSocket.copyOf(table), FenceTable.FENCED));
+            NftChannel transactions = copies.channel(table);
+            NftFence fence = connect(transactions, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(fence.create(), table, ruleset, Threads.scheduler("fence"));
+            FenceWatch watch = new FenceWatch(fence.create(), transactions, ruleset, Threads.scheduler("fence"));
             fence.watch = watch;
             watch.start();
             return fence;
@@ -143,14 +150,17 @@ public final class NftFence implements KernelFence {
 
     static NftFence open(NftTransactions transactions, PacketPath packets, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create();
+        CommandChain chain = CommandChain.forLease(lease);
+        return new NftFence(transactions, packets, "simulated", Optional.empty(), chain, clock).create();
     }
 
-    private static NftFence connect(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
+    private static NftFence connect(
+            NftChannel transactions, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        NftChannel transactions = NftChannel.open(table);
+        CommandChain chain = CommandChain.forLease(lease);
+        String table = transactions.tables().getFirst();
         try {
-            return new NftFence(transactions, LoopbackPath.open(table), table, owner, lease, clock);
+            return new NftFence(transactions, LoopbackPath.open(transactions, chain), table, owner, chain, clock);
         } catch (NetlinkException e) {
             transactions.close();
             throw e;
@@ -160,8 +170,8 @@ public final class NftFence implements KernelFence {
     /** IPv6 is not tested, because many machines have it disabled and no VIP that needs it. */
     private NftFence create() throws NetlinkException {
         try {
-            removeNetdevTable(transactions);
-            replaceTables(transactions);
+            transactions.commit(FenceTable.anew(content));
+            adoptTables();
             for (PacketFamily family : PacketFamily.of(AddressFamily.IPV4)) {
                 if (!control.obeys(family)) {
                     throw ignored(Optional.of(packets.diagnose(family)));
@@ -178,9 +188,8 @@ public final class NftFence implements KernelFence {
      * Removes a previous run's tables, for an agent that runs without a kernel fence. Their closed gates would block the
      * addresses that this agent binds. Succeeds if there are no such tables, or if the kernel has no nf_tables.
      */
-    public static void removeLeftover(String table) throws NetlinkException {
-        try (NftChannel kernel = NftChannel.open(table)) {
-            removeNetdevTable(kernel);
+    public static void removeLeftover(String table, OwnerSocket copies) throws NetlinkException {
+        try (NftChannel kernel = copies.channel(table)) {
             kernel.commit(FenceTable.gone(PacketFamily.ALL));
         } catch (NetlinkException e) {
             if (e.errno() != Errno.EOPNOTSUPP) {
@@ -189,14 +198,14 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** Removes the netdev table, in which an earlier release kept its gates. */
-    private static void removeNetdevTable(NftTransactions kernel) throws NetlinkException {
-        var unused = kernel.commitUnlessMissing(List.of(new NftChange.DeleteTable(Nft.NFPROTO_NETDEV)));
-    }
-
     @Override
     public boolean isArmed() {
         return !handles.isEmpty();
+    }
+
+    @Override
+    public Optional<FenceFault> whyTransactions() {
+        return control.whyTransactions();
     }
 
     @Override
@@ -228,6 +237,12 @@ public final class NftFence implements KernelFence {
 
     @Override
     public synchronized boolean guard(Collection<InetAddress> ips) throws NetlinkException {
+        boolean done = createGates(ips);
+        begun &= isArmed();
+        return done;
+    }
+
+    private boolean createGates(Collection<InetAddress> ips) throws NetlinkException {
         if (!isArmed()) {
             return false;
         }
@@ -282,8 +297,10 @@ public final class NftFence implements KernelFence {
                 .toList();
         moved(shut);
         shut.forEach(guarded::remove);
-        if (!change(Verb.UNGUARD, shut) || shut.size() < ips.size()) {
-            shut.stream().filter(this::hasFailed).forEach(leftOver::add);
+        List<InetAddress> gates =
+                shut.stream().filter(ip -> !blocked.contains(ip)).toList();
+        if (!change(Verb.UNGUARD, gates) || shut.size() < ips.size()) {
+            gates.stream().filter(this::hasFailed).forEach(leftOver::add);
             throw ignored(ips);
         }
     }
@@ -383,8 +400,7 @@ public final class NftFence implements KernelFence {
             return true;
         }
         List<InetAddress> grants = List.copyOf(granted);
-        List<InetAddress> gates =
-                leftOver.stream().filter(ip -> !guarded.contains(ip)).toList();
+        List<InetAddress> gates = leftOver.stream().filter(ip -> !hasGate(ip)).toList();
         for (PacketFamily family : PacketFamily.of(addresses)) {
             if (!control.findRoute(family)
                     || !control.change(family, Verb.REVOKE, FenceTable.keysOf(family, grants))
@@ -417,16 +433,11 @@ public final class NftFence implements KernelFence {
         for (PacketFamily family : families) {
             Integer handle = handles.get(family);
             if (handle != null && handle != packets.handle(family)) {
-                disown();
+                handles = Map.of();
                 doubt();
             }
         }
         return !handles.isEmpty();
-    }
-
-    private synchronized void disown() {
-        handles = Map.of();
-        begun = false;
     }
 
     private void doubt() {
@@ -462,6 +473,13 @@ public final class NftFence implements KernelFence {
     public void cover(Coverage vips) {
         if (watch != null) {
             watch.cover(vips);
+        }
+    }
+
+    @Override
+    public void block(Set<InetAddress> ips) {
+        if (watch != null) {
+            watch.block(ips);
         }
     }
 
@@ -505,6 +523,42 @@ public final class NftFence implements KernelFence {
         return guarded.contains(ip);
     }
 
+    private boolean hasGate(InetAddress ip) {
+        return guarded.contains(ip) || blocked.contains(ip);
+    }
+
+    private Set<InetAddress> withGates() {
+        Set<InetAddress> all = new HashSet<>(guarded);
+        all.addAll(blocked);
+        return all;
+    }
+
+    /** Gives exactly these addresses a lasting gate. {@link #repair} adds or deletes a gate that this could not. */
+    void blockNow(Set<InetAddress> ips) throws NetlinkException {
+        List<InetAddress> changed = Stream.concat(
+                        blocked.stream().filter(ip -> !ips.contains(ip)),
+                        ips.stream().filter(ip -> !blocked.contains(ip)))
+                .toList();
+        for (int from = 0; from < changed.size(); from += PacketPath.MOST_KEYS) {
+            toggleBlocks(changed.subList(from, Math.min(changed.size(), from + PacketPath.MOST_KEYS)));
+            packets.pause(); // lets a renewal take the monitor
+        }
+    }
+
+    private synchronized void toggleBlocks(List<InetAddress> ips) throws NetlinkException {
+        for (InetAddress ip : ips) {
+            if (!blocked.remove(ip)) {
+                blocked.add(ip);
+            }
+        }
+        if (isArmed()) {
+            var unused =
+                    change(Verb.GUARD, ips.stream().filter(blocked::contains).toList());
+            unused =
+                    change(Verb.UNGUARD, ips.stream().filter(ip -> !hasGate(ip)).toList());
+        }
+    }
+
     /** Disarms the fence if its tables were deleted or replaced. */
     synchronized void checkHandles() throws NetlinkException {
         var unused = areOurs(EnumSet.allOf(PacketFamily.class));
@@ -517,8 +571,11 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** The same, unless that could delay the extension of a lease. */
+    /** Returns from transactions to packets. Also tries the failed families, unless that could delay the extension of a lease. */
     synchronized void recoverIfIdle() throws NetlinkException {
+        if (isArmed()) {
+            control.preferPackets();
+        }
         if (leased.isEmpty()) {
             recover();
         }
@@ -557,7 +614,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    private boolean areOurs(Ruleset ruleset) throws NetlinkException {
+    boolean areOurs(Ruleset ruleset) throws NetlinkException {
         return !handles.isEmpty() && handles.equals(ruleset.handles(table));
     }
 
@@ -589,14 +646,21 @@ public final class NftFence implements KernelFence {
             if (failures.of(family.addresses()).isPresent()) {
                 continue;
             }
-            corrected |= correct(ruleset, family, Verb.GUARD, Verb.UNGUARD, guarded);
-            corrected |= correct(ruleset, family, Verb.GRANT, Verb.REVOKE, granted);
+            corrected |= correct(ruleset, family, Verb.GUARD, Verb.UNGUARD, withGates(), this::hasGate);
+            corrected |=
+                    correct(ruleset, family, Verb.GRANT, Verb.REVOKE, granted, ip -> begun && granted.contains(ip));
         }
         return corrected;
     }
 
     /** Lists the set without holding the monitor, and takes the monitor only to recheck the differences. */
-    private boolean correct(Ruleset ruleset, PacketFamily family, Verb add, Verb delete, Set<InetAddress> wanted)
+    private boolean correct(
+            Ruleset ruleset,
+            PacketFamily family,
+            Verb add,
+            Verb delete,
+            Set<InetAddress> wanted,
+            Predicate<InetAddress> wantedNow)
             throws NetlinkException {
         Set<InetAddress> listed = ruleset.addresses(new Ruleset.Table(family.number(), table), add.set(), family);
         Set<InetAddress> all = new HashSet<>(listed);
@@ -606,9 +670,11 @@ public final class NftFence implements KernelFence {
         boolean corrected = false;
         for (InetAddress ip : all) {
             synchronized (this) {
-                boolean needed = wanted.contains(ip) && (add != Verb.GRANT || begun);
+                boolean needed = wantedNow.test(ip);
                 List<Key> key = List.of(Key.of(ip));
-                if (packets.find(family, add.set(), key).isEmpty() == needed) {
+                if (needed
+                        ? packets.findInBoth(family, add.set(), key).isEmpty()
+                        : !packets.find(family, add.set(), key).isEmpty()) {
                     corrected |= control.change(family, needed ? add : delete, key);
                 }
             }
@@ -616,29 +682,31 @@ public final class NftFence implements KernelFence {
         return corrected;
     }
 
-    /** Recreates the tables, with closed gates and no lease. */
+    /** Recreates the tables. No address can be guarded meanwhile, so they contain every gate. */
     void restore(NftTransactions kernel) throws NetlinkException {
-        LOG.atError()
+        synchronized (this) {
+            handles = Map.of();
+        }
+        kernel.commit(FenceTable.restored(content));
+        synchronized (this) {
+            adoptTables();
+            List<InetAddress> open =
+                    granted.stream().filter(ip -> !hasFailed(ip)).toList();
+            begun = begun && isArmed() && beginLease(Set.copyOf(leased), deadline) && change(Verb.GRANT, open);
+        }
+        LOG.atWarn()
                 .addKeyValue("table", table)
-                .log("another program removed the nftables table that fences this node's VIPs: recreating the table");
-        disown();
-        replaceTables(kernel);
+                .log("another program removed the nftables table that fences this node's VIPs: recreated the table");
         if (watch != null) {
             watch.wake();
         }
     }
 
-    /** No address can be guarded during the replacement, so the new tables contain every gate. */
-    private void replaceTables(NftTransactions kernel) throws NetlinkException {
-        kernel.commit(FenceTable.anew(content));
-        synchronized (this) {
-            Map<PacketFamily, Integer> created = new EnumMap<>(PacketFamily.class);
-            for (PacketFamily family : PacketFamily.ALL) {
-                created.put(family, packets.handle(family));
-            }
-            granted.clear();
-            leased.clear();
-            handles = created.containsValue(0) ? Map.of() : created;
+    private void adoptTables() throws NetlinkException {
+        Map<PacketFamily, Integer> created = new EnumMap<>(PacketFamily.class);
+        for (PacketFamily family : PacketFamily.ALL) {
+            created.put(family, packets.handle(family));
         }
+        handles = created.containsValue(0) ? Map.of() : created;
     }
 }

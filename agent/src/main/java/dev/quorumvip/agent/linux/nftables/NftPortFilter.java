@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Limits ports by nf_tables, with a table for IPv4 and one for IPv6. The rules for IPv4:
@@ -49,8 +50,20 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     private static final int ICMP = 1;
     private static final int ICMPV6 = 58;
 
-    private NftPortFilter(String fence) throws NetlinkException {
-        super(fence, "ports", "cannot filter the ports of VIPs: all ports are open to other machines", Map.of());
+    private record Request(Map<InetAddress, Set<Port>> open, Consumer<Map<InetAddress, Set<Port>>> written) {}
+
+    private volatile Request request = new Request(Map.of(), any -> {});
+
+    /** The worker's: the limits that the kernel is known to have. */
+    private Map<InetAddress, Set<Port>> inKernel = Map.of();
+
+    private NftPortFilter(String table, OwnerSocket copies) throws NetlinkException {
+        super(
+                copies.channel(table),
+                table,
+                "ports",
+                "cannot write the port filter: this node cannot hold the VIPs that need it",
+                Map.of());
     }
 
     /**
@@ -58,21 +71,42 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
      *
      * @param fence the name of this agent's other tables
      */
-    public static NftPortFilter open(String fence) throws NetlinkException {
-        NftPortFilter filter = new NftPortFilter(fence);
+    public static NftPortFilter open(String fence, OwnerSocket copies) throws NetlinkException {
+        NftPortFilter filter = new NftPortFilter(tableOf(fence), copies);
         filter.removeLeftover();
         return filter;
     }
 
-    @Override
-    public void limit(Map<InetAddress, Set<Port>> open) {
-        keep(Map.copyOf(open));
+    static String tableOf(String fence) {
+        return fence + "_ports";
     }
 
-    /** Changes only the sets, because replacing a chain holds up the fence's transactions. */
+    @Override
+    public void limit(Map<InetAddress, Set<Port>> open, Consumer<Map<InetAddress, Set<Port>>> written) {
+        request = new Request(Map.copyOf(open), written);
+        keep(request.open());
+    }
+
+    /** A failed transaction leaves the former limits in place, unless another program has removed them. */
+    @Override
+    void written(Map<InetAddress, Set<Port>> open, boolean succeeded) {
+        inKernel = succeeded ? open : isIntact(inKernel) ? inKernel : Map.of();
+        Request newest = request;
+        // An equal request may still be queued behind a different one.
+        if (newest.open() == open) {
+            newest.written().accept(inKernel);
+        }
+    }
+
+    /**
+     * Changes only the sets, because replacing a chain holds up the fence's transactions. It is one transaction, so that no address
+     * is unlimited in between.
+     */
     @Override
     void put(Map<InetAddress, Set<Port>> open) throws NetlinkException {
-        if (!replace(open)) {
+        List<NftChange> changes = unlimited();
+        changes.addAll(limited(open));
+        if (kernel.commitUnlessMissing(changes).isPresent()) {
             super.put(open);
         }
     }
@@ -84,24 +118,9 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
         return changes;
     }
 
-    /** @return false if there are no tables */
-    private boolean replace(Map<InetAddress, Set<Port>> open) throws NetlinkException {
-        List<NftChange> limits = limited(open);
-        List<NftChange> all = unlimited();
-        if (open.values().stream().mapToInt(Set::size).sum() <= NftChange.MOST_KEYS) {
-            all.addAll(limits);
-            return kernel.commitUnlessMissing(all).isEmpty();
-        }
-        boolean done = kernel.commitUnlessMissing(all).isEmpty();
-        for (NftChange change : limits) {
-            done = done && kernel.commitUnlessMissing(List.of(change)).isEmpty();
-        }
-        return done;
-    }
-
-    /** Creates the tables, with no limits, in place of any that exist. */
+    /** Creates the tables, with no limits, in place of any that exist. Their owned copies are changed in place. */
     private static List<NftChange> anew() {
-        List<NftChange> changes = new ArrayList<>(GONE);
+        List<NftChange> changes = new ArrayList<>(FenceTable.gone(PacketFamily.IP, false));
         int id = 1;
         for (PacketFamily family : PacketFamily.IP) {
             int number = family.number();
@@ -117,8 +136,10 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
                         0));
             }
             changes.add(new NftChange.NewChain(number, CHAIN, "filter", Nft.NF_INET_PRE_ROUTING, PRIORITY));
+            changes.add(new NftChange.FlushChain(number, CHAIN));
             rules(family).forEach(rule -> changes.add(new NftChange.NewRule(number, CHAIN, rule)));
         }
+        changes.addAll(unlimited());
         return changes;
     }
 
@@ -134,7 +155,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
         return changes;
     }
 
-    /** Adds limits. An address is limited only after its ports are known. */
+    /** Adds limits. */
     private static List<NftChange> limited(Map<InetAddress, Set<Port>> open) {
         List<NftChange> changes = new ArrayList<>();
         for (PacketFamily family : PacketFamily.IP) {
@@ -145,8 +166,6 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
                         .forEach(port -> keys.add(Key.of(ip, port.number()))));
                 changes.addAll(NftChange.adding(family.number(), setOf(transport), keys));
             }
-        }
-        for (PacketFamily family : PacketFamily.IP) {
             changes.addAll(NftChange.adding(family.number(), LIMITED, FenceTable.keysOf(family, open.keySet())));
         }
         return changes;

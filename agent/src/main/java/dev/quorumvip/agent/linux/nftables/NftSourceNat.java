@@ -51,7 +51,12 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
     private static final String ELSEWHERE = "elsewhere";
 
     private NftSourceNat(String fence) throws NetlinkException {
-        super(fence, "egress", "cannot set up source NAT for the 'egress' setting", Sources.NONE);
+        super(
+                NftChannel.open(fence + "_egress"),
+                fence + "_egress",
+                "egress",
+                "cannot set up source NAT for the 'egress' setting",
+                Sources.NONE);
     }
 
     /**

@@ -5,7 +5,9 @@ import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.runtime.Threads;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 abstract class TableKeeper<T> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TableKeeper.class);
 
-    /** How often to see whether another program has removed the tables or a part of them. */
+    /** How often to see whether another program has changed the tables. Lost tables are restored at once. */
     static final Duration LOOK = Duration.ofSeconds(5);
 
     static final List<NftChange> GONE = FenceTable.gone(PacketFamily.IP);
@@ -47,23 +49,24 @@ abstract class TableKeeper<T> implements AutoCloseable {
     /** The worker's: what the tables do. */
     private T there;
 
+    /** The worker's: the handles of the tables when it last wrote or read them. */
+    private Map<PacketFamily, Integer> handles = Map.of();
+
+    private volatile @Nullable RulesetEvents events;
+
     /** The worker's: whether the last write or removal has failed, for any reason. */
     private boolean unfinished;
 
     /**
-     * @param fence the name of this agent's other tables
-     * @param thread what the worker is called, and how the names of the tables end
+     * @param kernel is closed by this keeper
+     * @param table the name of the tables
+     * @param thread what the worker is called
      * @param complaint logged if the tables cannot be written
      * @param nothing for which there are to be no tables
      */
-    TableKeeper(String fence, String thread, String complaint, T nothing) throws NetlinkException {
-        this(NftChannel.open(fence + "_" + thread), fence, thread, complaint, nothing);
-    }
-
-    /** @param kernel is closed by this keeper */
-    TableKeeper(NftTransactions kernel, String fence, String thread, String complaint, T nothing)
+    TableKeeper(NftTransactions kernel, String table, String thread, String complaint, T nothing)
             throws NetlinkException {
-        this.table = fence + "_" + thread;
+        this.table = table;
         this.kernel = kernel;
         try {
             this.ruleset = new Ruleset();
@@ -91,6 +94,9 @@ abstract class TableKeeper<T> implements AutoCloseable {
         return true;
     }
 
+    /** Called on the worker after each attempt to write or restore the tables. */
+    void written(T content, boolean succeeded) {}
+
     /** Removes the tables of a former run. */
     final void removeLeftover() throws NetlinkException {
         try {
@@ -110,11 +116,40 @@ abstract class TableKeeper<T> implements AutoCloseable {
         }
         wanted = content;
         if (worker == null) {
-            worker = Threads.scheduler(thread);
+            ScheduledExecutorService started = Threads.scheduler(thread);
+            worker = started;
+            started.execute(() -> listen(started));
             var unused =
                     worker.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
         }
         worker.execute(() -> write(content));
+    }
+
+    private void listen(Executor listener) {
+        try {
+            events = RulesetEvents.start(thread + "-events", listener, this::restoreIfLost);
+        } catch (NetlinkException e) {
+            LOG.atWarn()
+                    .addKeyValue("table", table)
+                    .addKeyValue("reason", e.getMessage())
+                    .log("cannot watch the nftables ruleset: after a flush, the table may be missing for five seconds");
+        }
+    }
+
+    private void restoreIfLost() {
+        Map<PacketFamily, Integer> before = handles;
+        readHandles();
+        if (!handles.equals(before)) {
+            look();
+        }
+    }
+
+    private void readHandles() {
+        try {
+            handles = ruleset.handles(table);
+        } catch (NetlinkException e) {
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot read the nftables ruleset");
+        }
     }
 
     /** Why the tables are not as they should be; empty if they are. */
@@ -141,6 +176,9 @@ abstract class TableKeeper<T> implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+        if (events != null) {
+            events.close();
+        }
         kernel.close();
         ruleset.close();
     }
@@ -164,6 +202,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
             } else {
                 put(content);
             }
+            readHandles();
             unfinished = false;
             problem = Optional.empty();
         } catch (NetlinkException e) {
@@ -171,6 +210,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
             LOG.atWarn().addKeyValue("reason", why).log(complaint);
             problem = Optional.of(why);
         }
+        written(content, !unfinished);
     }
 
     /** Repeats a failed write or removal, and restores the tables if a part of them is gone. */
@@ -178,17 +218,26 @@ abstract class TableKeeper<T> implements AutoCloseable {
         if (unfinished) {
             write(there, true);
         } else if (!there.equals(nothing) && !lasts()) {
+            write(there, true);
             LOG.atWarn()
                     .addKeyValue("table", table)
                     .log("another program changed this nftables table: restoring the table");
-            write(there, true);
         }
     }
 
     /** Renews the tables; false if a part of them is missing. */
     final boolean lasts() {
         try {
-            return renew(there) && ruleset.has(table, tables(there));
+            return renew(there) && isIntact(there);
+        } catch (NetlinkException e) {
+            return false;
+        }
+    }
+
+    /** Whether the kernel has the tables with all this content. */
+    final boolean isIntact(T content) {
+        try {
+            return ruleset.has(table, tables(content));
         } catch (NetlinkException e) {
             return false;
         }

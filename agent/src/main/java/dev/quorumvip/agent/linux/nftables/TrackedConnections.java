@@ -9,7 +9,9 @@ import dev.quorumvip.agent.model.protocol.Clients.Connection;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import dev.quorumvip.agent.serving.connection.ConnectionTable.Translated;
+import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +88,40 @@ public final class TrackedConnections {
             kernel.forEach(request, collect);
         }
         return found;
+    }
+
+    /**
+     * A TCP connection as its client made it, before this machine translated its addresses. Empty if it is not tracked.
+     *
+     * @param accepted as the server sees it
+     */
+    public static Optional<Connection> original(Connection accepted) throws NetlinkException {
+        boolean v4 = accepted.local() instanceof Inet4Address;
+        int source = v4 ? CTA_IP_V4_SRC : CTA_IP_V6_SRC;
+        NetlinkWriter request = NetfilterRequests.single(
+                        NFNL_SUBSYS_CTNETLINK, IPCTNL_MSG_CT_GET, v4 ? Libc.AF_INET : PacketFamily.IPV6.number())
+                .nested(
+                        CTA_TUPLE_REPLY,
+                        tuple -> tuple.nested(
+                                        CTA_TUPLE_IP,
+                                        ips -> ips.attribute(
+                                                        source, accepted.local().getAddress())
+                                                .attribute(
+                                                        source + 1,
+                                                        accepted.remote().getAddress()))
+                                .nested(
+                                        CTA_TUPLE_PROTO,
+                                        ports -> ports.attributeU8(CTA_PROTO_NUM, Libc.IPPROTO_TCP)
+                                                .attribute(CTA_PROTO_SRC_PORT, octets(accepted.localPort()))
+                                                .attribute(CTA_PROTO_DST_PORT, octets(accepted.remotePort()))));
+        try (NetfilterRequests kernel = new NetfilterRequests()) {
+            return kernel.ask(request, (family, entry) -> atDestination(family, entry.nested(CTA_TUPLE_ORIG))).stream()
+                    .findFirst();
+        }
+    }
+
+    private static byte[] octets(int port) {
+        return ByteBuffer.allocate(Short.BYTES).putShort((short) port).array();
     }
 
     private static boolean isOpenAndTranslated(Attributes entry) throws PacketFormatException {

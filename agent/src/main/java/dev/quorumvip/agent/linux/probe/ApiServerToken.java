@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * The token of a service account without roles, for a Kubernetes API server that refuses anonymous requests. See
- * docs/adr/0061-a-token-for-the-api-server-check.md.
+ * docs/adr/0024-control-plane.md.
  *
  * @param files the first one that has a token counts
  */

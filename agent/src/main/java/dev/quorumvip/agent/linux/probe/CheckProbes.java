@@ -36,7 +36,7 @@ public final class CheckProbes implements AutoCloseable {
     public CheckProbes(InetAddress node, MonotonicClock clock, ApiServerToken token) {
         this.node = node;
         this.token = token;
-        this.names = new NameLookup(node);
+        this.names = new NameLookup(node, clock);
         this.clock = clock;
     }
 
@@ -55,10 +55,9 @@ public final class CheckProbes implements AutoCloseable {
     }
 
     private String connect(TcpCheck check, Deadline deadline) throws IOException, InterruptedException {
-        try (DeadlineSocket socket = new DeadlineSocket(deadline)) {
-            socket.open(names.find(check.host(), deadline), check.port());
-            return "connected";
-        }
+        DeadlineSocket.open(names.find(check.host(), deadline), check.port(), deadline)
+                .close();
+        return "connected";
     }
 
     /** Ends the threads that look up names. Close the monitor that uses these probes first. */

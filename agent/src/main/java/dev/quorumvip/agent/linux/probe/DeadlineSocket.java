@@ -7,6 +7,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A connection with one deadline for everything that is read from it, also by TLS. The timeout of a normal socket
@@ -16,13 +18,31 @@ final class DeadlineSocket extends Socket {
     private final Deadline deadline;
 
     /** Ignores the proxy settings of the JVM. */
-    DeadlineSocket(Deadline deadline) {
+    private DeadlineSocket(Deadline deadline) {
         super(Proxy.NO_PROXY);
         this.deadline = deadline;
     }
 
-    void open(InetAddress address, int port) throws IOException {
-        connect(new InetSocketAddress(address, port), deadline.millisLeft());
+    /**
+     * Connects to the first of the addresses that accepts. Each gets an equal share of the remaining time, so that one
+     * that does not answer leaves time for the others.
+     *
+     * @throws IOException the first address's failure, if none accepts
+     */
+    static DeadlineSocket open(List<InetAddress> addresses, int port, Deadline deadline) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (InetAddress address : addresses) {
+            DeadlineSocket socket = new DeadlineSocket(deadline);
+            try {
+                int share = Math.ceilDiv(deadline.millisLeft(), addresses.size() - failures.size());
+                socket.connect(new InetSocketAddress(address, port), share);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                failures.add(e);
+            }
+        }
+        throw failures.getFirst();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -114,11 +115,24 @@ final class HttpAnswerReader {
                 .contains("chunked")) {
             readChunks();
         } else if (length == null) {
-            body.writeBytes(in.readNBytes(MAX_BODY));
+            readUntilClosed();
         } else if (LENGTH.matcher(length).matches()) {
             readExactly(Long.parseLong(length));
         } else {
             throw new HttpFormatException("invalid Content-Length '" + OneLine.of(length, 40) + "'");
+        }
+    }
+
+    /** A reset also ends such a body: the kernel sends one if the server exits without having read the request. */
+    private void readUntilClosed() throws IOException {
+        try {
+            for (int c = in.read(); c >= 0; c = body.size() < MAX_BODY ? in.read() : -1) {
+                body.write(c);
+            }
+        } catch (SocketException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
         }
     }
 

@@ -2,10 +2,10 @@ package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpAnswer;
 import dev.quorumvip.agent.linux.process.OneLine;
-import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
+import dev.quorumvip.api.IpText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -51,11 +51,11 @@ final class HttpAttempt implements NetworkProbe.Attempt {
 
     @Override
     public String make(Deadline deadline) throws IOException, FailedCheckException, InterruptedException {
-        InetAddress server = names.find(check.host(), deadline);
-        boolean mayUseToken = ApiServerToken.suits(check, server, node);
+        List<InetAddress> addresses = names.find(check.host(), deadline);
+        boolean mayUseToken = addresses.stream().allMatch(address -> ApiServerToken.suits(check, address, node));
         Optional<String> bearer = mayUseToken && wantsToken ? token.read() : Optional.empty();
         if (bearer.isEmpty()) {
-            HttpAnswer anonymous = ask(server, "", deadline);
+            HttpAnswer anonymous = ask(addresses, "", deadline);
             if (!mayUseToken || !isRefusalOfApiServer(anonymous)) {
                 return verdict(anonymous);
             }
@@ -69,7 +69,7 @@ final class HttpAttempt implements NetworkProbe.Attempt {
             }
             wantsToken = true;
         }
-        HttpAnswer answer = ask(server, "Authorization: Bearer " + bearer.get() + "\r\n", deadline);
+        HttpAnswer answer = ask(addresses, "Authorization: Bearer " + bearer.get() + "\r\n", deadline);
         // Earlier releases wrote definitions that expect 401, which says nothing about readiness.
         if (isRefusalOfApiServer(answer)) {
             wantsToken = false;
@@ -84,11 +84,10 @@ final class HttpAttempt implements NetworkProbe.Attempt {
                         || answer.status() == HttpURLConnection.HTTP_FORBIDDEN);
     }
 
-    private HttpAnswer ask(InetAddress server, String moreHeaders, Deadline deadline)
+    private HttpAnswer ask(List<InetAddress> addresses, String moreHeaders, Deadline deadline)
             throws IOException, FailedCheckException {
         byte[] bytes = (request + moreHeaders + "\r\n").getBytes(StandardCharsets.US_ASCII);
-        try (DeadlineSocket socket = new DeadlineSocket(deadline)) {
-            socket.open(server, check.port());
+        try (DeadlineSocket socket = DeadlineSocket.open(addresses, check.port(), deadline)) {
             return check.scheme() == HttpScheme.HTTPS ? exchangeOverTls(socket, bytes) : exchange(socket, bytes);
         }
     }
@@ -109,7 +108,7 @@ final class HttpAttempt implements NetworkProbe.Attempt {
         String name = check.tls().serverName().orElse(check.host());
         SSLSocket secured = (SSLSocket) context().getSocketFactory().createSocket(connection, name, check.port(), true);
         SSLParameters parameters = secured.getSSLParameters();
-        if (!HealthCheck.isAddress(name)) {
+        if (!IpText.looksLikeAddress(name)) {
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
         if (check.tls().verify()) {

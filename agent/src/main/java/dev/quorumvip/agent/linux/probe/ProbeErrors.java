@@ -2,7 +2,7 @@ package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpFormatException;
 import dev.quorumvip.agent.linux.process.OneLine;
-import dev.quorumvip.agent.runtime.RootCause;
+import dev.quorumvip.log.RootCause;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnknownHostException;

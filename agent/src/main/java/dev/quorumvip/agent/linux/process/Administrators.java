@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Root, this process's user, and the members of one group. Safe for use by several threads. */
+/** Root, this process's user, the user who started it with sudo, and the members of one group. Safe for use by several threads. */
 public final class Administrators {
     private static final Logger LOG = LoggerFactory.getLogger(Administrators.class);
 
@@ -23,15 +25,15 @@ public final class Administrators {
     /** id(1) asks every configured user database, such as LDAP. The exit status says whether it names the group. */
     private static final String IS_MEMBER = "id -Gnz -- \"$1\" | grep -qxzF -- \"$2\"";
 
-    private final long self;
+    private final Set<Long> users;
     private final String group;
     private final MonotonicClock clock;
     private final ProgramRunner programs;
     private final Map<Long, Boolean> members = new HashMap<>();
     private long forgottenAt;
 
-    Administrators(long self, String group, MonotonicClock clock, ProgramRunner programs) {
-        this.self = self;
+    Administrators(Set<Long> users, String group, MonotonicClock clock, ProgramRunner programs) {
+        this.users = users;
         this.group = group;
         this.clock = clock;
         this.programs = programs;
@@ -39,11 +41,22 @@ public final class Administrators {
     }
 
     public static Administrators withGroup(String group, MonotonicClock clock) {
-        return new Administrators(Integer.toUnsignedLong(Libc.geteuid()), group, clock, Program.runner(clock));
+        return new Administrators(
+                starters(Integer.toUnsignedLong(Libc.geteuid()), System.getenv("SUDO_UID")),
+                group,
+                clock,
+                Program.runner(clock));
+    }
+
+    /** @param sudoUid what sudo(8) has put into the environment, which only whoever starts this process controls */
+    static Set<Long> starters(long self, @Nullable String sudoUid) {
+        return sudoUid != null && sudoUid.matches("[0-9]{1,10}")
+                ? Set.copyOf(List.of(self, Long.parseLong(sudoUid)))
+                : Set.of(self);
     }
 
     public boolean include(long uid) {
-        if (uid == 0 || uid == self) {
+        if (uid == 0 || users.contains(uid)) {
             return true;
         }
         synchronized (this) {

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Lowers the priority of a command that was started in an agent's cgroup from outside, for example by {@code kubectl exec}. The
- * two then share one CPU request, and a starting JVM would use it up (docs/adr/0010).
+ * two then share one CPU request, and a starting JVM would use it up (docs/adr/0029).
  *
  * <p>This runs at the start of every command, so it uses no logger and no lambda, and reads at most three files in all other
  * cases.

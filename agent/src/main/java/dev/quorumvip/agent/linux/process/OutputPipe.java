@@ -19,28 +19,25 @@ import org.slf4j.LoggerFactory;
 final class OutputPipe implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutputPipe.class);
 
-    private static final int LONGEST = 256;
-
-    /** The maximum UTF-8 size of that many characters. */
-    private static final int MOST_BYTES = 4 * LONGEST;
-
     /** The maximum number of bytes to read between two checks of the clock. */
     private static final int MOST_AT_ONCE = 1 << 20;
 
     private final int readEnd;
+    private final int mostBytes;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-    private OutputPipe(int readEnd) {
+    private OutputPipe(int readEnd, int mostBytes) {
+        this.mostBytes = mostBytes;
         this.readEnd = readEnd;
     }
 
-    static OutputPipe open() throws IOException {
+    static OutputPipe open(int mostBytes) throws IOException {
         int[] ends = new int[2];
         if (Libc.pipe2(ends, Libc.O_CLOEXEC | Libc.O_NONBLOCK) < 0) {
             throw new IOException("the program cannot be started: " + Errno.describe(Libc.errno()));
         }
         Libc.close(ends[1]);
-        return new OutputPipe(ends[0]);
+        return new OutputPipe(ends[0], mostBytes);
     }
 
     /** Opening this file gives a new, blocking end of the pipe, for writing or for reading. */
@@ -56,14 +53,18 @@ final class OutputPipe implements AutoCloseable {
             if (read <= 0) {
                 return read < 0;
             }
-            kept.write(part, 0, Math.min(read, MOST_BYTES - kept.size()));
+            kept.write(part, 0, Math.min(read, mostBytes - kept.size()));
             taken += read;
         }
         return true;
     }
 
+    int size() {
+        return kept.size();
+    }
+
     String text() {
-        return OneLine.of(kept.toString(StandardCharsets.UTF_8), LONGEST);
+        return kept.toString(StandardCharsets.UTF_8).strip();
     }
 
     /** If background processes remain, a {@code cat} discards their output. It exits when they do, and may outlive the agent. */

@@ -3,6 +3,8 @@ package dev.quorumvip.agent.linux.process;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.ProgramRunner;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
+import dev.quorumvip.api.DurationText;
+import dev.quorumvip.retry.Backoff;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,8 +37,21 @@ public record Program(List<String> command, Map<String, String> environment, Dur
     private static final Pattern CAUSE = Pattern.compile("error[:=] ?[0-9]+,? \\(?([^()]+)\\)?\\s*$");
 
     // How often the program is checked. It is checked often at first, because most need only a few milliseconds.
-    private static final Duration FIRST_LOOK = Duration.ofMillis(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(20);
+    private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(20));
+
+    private static final int REASON_CHARACTERS = 256;
+    private static final int TOOL_OUTPUT_BYTES = 64 << 20;
+
+    /**
+     * How a program ended, and what it wrote to standard output and standard error.
+     *
+     * @param status empty if it was killed at the timeout
+     */
+    public record Output(OptionalInt status, String text) {
+        public boolean succeeded() {
+            return status.equals(OptionalInt.of(0));
+        }
+    }
 
     public Program {
         command = List.copyOf(command);
@@ -52,11 +68,21 @@ public record Program(List<String> command, Map<String, String> environment, Dur
      * @throws IOException if it cannot be started, with the reason for people
      */
     public Ended run(MonotonicClock clock) throws IOException, InterruptedException {
-        long begun = clock.nanos();
-        try (OutputPipe output = OutputPipe.open()) {
+        // A character has at most four bytes.
+        Output output = run(clock, 4 * REASON_CHARACTERS);
+        String how = output.status().isPresent()
+                ? "exit status " + output.status().getAsInt()
+                : "killed after " + timeout.toMillis() + " ms";
+        String said = OneLine.of(output.text(), REASON_CHARACTERS);
+        return new Ended(output.status(), said.isEmpty() ? how : how + ": " + said);
+    }
+
+    private Output run(MonotonicClock clock, int mostBytes) throws IOException, InterruptedException {
+        long deadline = clock.nanos() + timeout.toNanos();
+        try (OutputPipe output = OutputPipe.open(mostBytes)) {
             Process process = start(output);
             try {
-                return end(process, output, clock, begun);
+                return end(process, output, () -> deadline - clock.nanos());
             } finally {
                 if (process.isAlive()) {
                     ProcessTree.kill(process.toHandle());
@@ -65,27 +91,42 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         }
     }
 
-    private Ended end(Process process, OutputPipe output, MonotonicClock clock, long begun)
-            throws InterruptedException {
-        boolean ended = false;
-        long pause = FIRST_LOOK.toNanos();
-        long left = timeout.toNanos();
-        while (!ended && left > 0) {
-            ended = process.waitFor(Math.min(pause, left), TimeUnit.NANOSECONDS);
+    /**
+     * Runs a tool of the system for a user's command: from the user's path, and with the user's environment.
+     *
+     * @throws IOException if it cannot be started, or does not end in time
+     */
+    public static Output tool(List<String> command, Duration timeout) throws IOException {
+        try {
+            Output output = new Program(command, System.getenv(), timeout).run(System::nanoTime, TOOL_OUTPUT_BYTES);
+            if (output.status().isEmpty()) {
+                throw new IOException("it did not end within " + DurationText.of(timeout));
+            }
+            return output;
+        } catch (IOException e) {
+            throw new IOException(String.join(" ", command) + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private Output end(Process process, OutputPipe output, LongSupplier nanosLeft) throws InterruptedException {
+        Duration pause = POLL.first();
+        for (long left = timeout.toNanos(); left > 0; left = nanosLeft.getAsLong()) {
+            boolean ended = process.waitFor(Math.min(pause.toNanos(), left), TimeUnit.NANOSECONDS);
             // The output is also read while the program runs, because it would block otherwise.
+            int before = output.size();
             output.drain();
-            pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
-            left = timeout.toNanos() - (clock.nanos() - begun);
+            if (ended) {
+                return new Output(OptionalInt.of(process.exitValue()), output.text());
+            }
+            pause = output.size() > before ? POLL.first() : POLL.after(pause);
         }
-        if (!ended) {
-            ProcessTree.kill(process.toHandle());
-            // If even this does not end the program, it still runs, and so its run has not ended either.
-            process.waitFor();
-        }
-        OptionalInt status = ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
-        String how = ended ? "exit status " + process.exitValue() : "killed after " + timeout.toMillis() + " ms";
-        String said = output.text();
-        return new Ended(status, said.isEmpty() ? how : how + ": " + said);
+        ProcessTree.kill(process.toHandle());
+        // If even this does not end the program, it still runs, and so its run has not ended either.
+        process.waitFor();
+        return new Output(OptionalInt.empty(), output.text());
     }
 
     private Process start(OutputPipe output) throws IOException {

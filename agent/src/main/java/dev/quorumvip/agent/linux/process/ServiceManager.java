@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
- * Tells systemd that the agent is ready, like sd_notify(3): with a datagram to the socket that the environment names.
- * Java cannot send datagrams to Unix sockets, so this calls the C library.
+ * The agent's interface to systemd. It reports readiness like sd_notify(3), with a datagram to the socket that the environment
+ * names. Java cannot send datagrams to Unix sockets, so this calls the C library.
  */
 public final class ServiceManager {
     private static final String SOCKET = "NOTIFY_SOCKET";
@@ -18,6 +20,9 @@ public final class ServiceManager {
 
     /** The size of the path in struct sockaddr_un (unix(7)). */
     private static final int LONGEST_PATH = 108;
+
+    /** SD_LISTEN_FDS_START. */
+    private static final int FIRST_PASSED_FD = 3;
 
     private ServiceManager() {}
 
@@ -43,6 +48,14 @@ public final class ServiceManager {
         } finally {
             Libc.close(socket);
         }
+    }
+
+    /** The descriptor of the socket with this name that systemd has passed to this process, like sd_listen_fds_with_names(3). */
+    public static OptionalInt socket(String name, Map<String, String> environment) {
+        int index = List.of(environment.getOrDefault("LISTEN_FDNAMES", "").split(":", -1))
+                .indexOf(name);
+        boolean forThisProcess = Long.toString(ProcessHandle.current().pid()).equals(environment.get("LISTEN_PID"));
+        return forThisProcess && index >= 0 ? OptionalInt.of(FIRST_PASSED_FD + index) : OptionalInt.empty();
     }
 
     /** A name that starts with @ is not a file. In the kernel's form, it starts with a zero byte instead. */

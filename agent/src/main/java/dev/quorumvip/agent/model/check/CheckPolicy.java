@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.model.check;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,8 @@ public record CheckPolicy(String node, AllowedCommands allowed, boolean witness)
     /** Why this node does not run a check, which then fails; empty if it does. */
     public Optional<String> refusal(HealthCheck check) {
         return check instanceof ExecCheck exec && !allowed.allows(exec.command())
-                ? Optional.of(NOT_ALLOWED + ": add " + AllowedCommands.yaml(exec.command()) + " to "
+                ? Optional.of(NOT_ALLOWED + ": add " + AllowedCommands.yaml(Credentials.hiddenInCommand(exec.command()))
+                        + Credentials.hint(List.of(exec.command())) + " to "
                         + AllowedCommands.KEY + " in the agent's configuration file, and reload the agent")
                 : Optional.empty();
     }

@@ -1,15 +1,13 @@
 package dev.quorumvip.agent.model.check;
 
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
-import java.util.regex.Pattern;
 
 /**
  * Periodically checks whether a node can serve a VIP. Every node that may hold the VIP runs the check locally. A VIP can have
  * several checks. The package {@code definition} reads and validates them.
  */
 public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, ListeningCheck, ProcessCheck {
-    /** Matches text that was meant as an IPv4 address, so that a mistyped address is not treated as a host name. */
-    Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
     /** A DNS label that is unique among the checks of a VIP. */
     String name();
@@ -40,12 +38,7 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, List
             case ListeningCheck listening -> "";
             case ProcessCheck process -> "";
         };
-        return isAddress(host) && InetAddress.ofLiteral(host).equals(ip);
-    }
-
-    /** Whether a host is written as an IP address, valid or not. */
-    static boolean isAddress(String host) {
-        return host.contains(":") || DIGITS_AND_DOTS.matcher(host).matches();
+        return IpText.looksLikeAddress(host) && InetAddress.ofLiteral(host).equals(ip);
     }
 
     /** The type of a check. */

@@ -1,14 +1,12 @@
 package dev.quorumvip.agent.model.cluster;
 
-import java.net.Inet4Address;
+import dev.quorumvip.api.IpText;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** The syntax of IP addresses, host names and ports. */
+/** The syntax of host names and ports. */
 public final class AddressSyntax {
-    /** Four decimal numbers without leading zeros, which some programs read as octal. */
-    private static final Pattern IPV4 = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
     private static final Pattern MAYBE_PORT = Pattern.compile(".*[^:]:[0-9]{4,5}");
     private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
@@ -16,9 +14,6 @@ public final class AddressSyntax {
     /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
     private static final Pattern HOST_NAME =
             Pattern.compile("(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*\\.?");
-
-    /** A mistyped IPv4 address must not be taken for a host name. */
-    private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
     private AddressSyntax() {}
 
@@ -43,7 +38,7 @@ public final class AddressSyntax {
         int colon = text.lastIndexOf(':');
         boolean bracketed = text.startsWith("[");
         if (colon < 0 || (bracketed && text.endsWith("]"))) {
-            return new Parts(withoutBrackets(text), bracketed, defaultPort);
+            return new Parts(IpText.withoutBrackets(text), bracketed, defaultPort);
         }
         if (bracketed && !text.substring(0, colon).endsWith("]")) {
             throw new IllegalArgumentException("'" + text + "' is not " + shape + ": write [2001:db8::1]:8800");
@@ -63,41 +58,9 @@ public final class AddressSyntax {
         return new Parts(host, bracketed, port(text.substring(colon + 1)));
     }
 
-    /** {@code 2001:db8::1} for {@code [2001:db8::1]}; any other text is unchanged. */
-    public static String withoutBrackets(String text) {
-        return text.replaceFirst("^\\[(.*:.*)]$", "$1");
-    }
-
     /** Whether the text is a host name, and not an IP address or an attempt at one. */
     public static boolean isHostName(String text) {
-        return HOST_NAME.matcher(text).matches()
-                && !DIGITS_AND_DOTS.matcher(text).matches();
-    }
-
-    /**
-     * Reads an IP address; asks no name server.
-     *
-     * @throws IllegalArgumentException if it is none
-     */
-    public static InetAddress address(String text) {
-        boolean ipv6 = text.contains(":");
-        if (text.contains("%")) {
-            throw new IllegalArgumentException("'" + text + "' has a zone: give an address without one");
-        }
-        if (text.contains("[") || (!ipv6 && !IPV4.matcher(text).matches())) {
-            throw new IllegalArgumentException("'" + text + "' is not an IP address");
-        }
-        InetAddress address;
-        try {
-            address = InetAddress.ofLiteral(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + text + "' is not an IP address", e);
-        }
-        if (ipv6 && address instanceof Inet4Address) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is an IPv4 address in IPv6 form: write " + address.getHostAddress());
-        }
-        return address;
+        return HOST_NAME.matcher(text).matches() && !IpText.looksLikeAddress(text);
     }
 
     /**

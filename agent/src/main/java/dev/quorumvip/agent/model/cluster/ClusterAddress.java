@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.model.cluster;
 
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
@@ -33,7 +34,7 @@ public record ClusterAddress(InetAddress ip, int port) implements Comparable<Clu
             throw new IllegalArgumentException("'" + text + "': write an IPv6 address in brackets, as [ADDRESS]:PORT");
         }
         try {
-            InetAddress ip = InetAddress.ofLiteral(bracketed ? host.substring(1, host.length() - 1) : host);
+            InetAddress ip = IpText.parse(IpText.withoutBrackets(host));
             return new ClusterAddress(ip, Integer.parseInt(text.substring(colon + 1)));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("'" + text + "': the port is not a number", e);

@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.model.cluster;
 
+import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.IpText;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -42,11 +44,11 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
         }
         InetAddress ip;
         try {
-            ip = AddressSyntax.address(parts.group(1));
+            ip = IpText.parse(parts.group(1));
         } catch (IllegalArgumentException e) {
             throw neither(text);
         }
-        int bits = ip.getAddress().length * Byte.SIZE;
+        int bits = Cidr.bits(ip);
         return new Network(ip, parts.group(2) == null ? bits : Integer.parseInt(parts.group(2)));
     }
 
@@ -57,26 +59,17 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
 
     /** Whether all addresses of the other one are its own too. */
     public boolean contains(Network other) {
-        return bits() == other.bits()
-                && prefixLength <= other.prefixLength
-                && new VipAddress(other.ip, prefixLength).subnet().equals(ip);
+        return prefixLength <= other.prefixLength && new Cidr(ip, prefixLength).contains(other.ip);
     }
 
     /** The octets of the first address behind it; empty if it goes on to the last one that there is. */
     public Optional<byte[]> behind() {
-        byte[] octets = ip.getAddress();
-        for (int bit = prefixLength - 1; bit >= 0; bit--) {
-            int mask = 0x80 >> bit % Byte.SIZE;
-            octets[bit / Byte.SIZE] ^= (byte) mask;
-            if ((octets[bit / Byte.SIZE] & mask) != 0) {
-                return Optional.of(octets);
-            }
-        }
-        return Optional.empty();
+        BigInteger next = new Cidr(ip, prefixLength).last().add(BigInteger.ONE);
+        return next.testBit(bits()) ? Optional.empty() : Optional.of(Cidr.octets(next, bits()));
     }
 
     private int bits() {
-        return ip.getAddress().length * Byte.SIZE;
+        return Cidr.bits(ip);
     }
 
     @Override

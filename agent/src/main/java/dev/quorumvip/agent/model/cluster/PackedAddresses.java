@@ -11,14 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The form in datagrams of a virtual IP's addresses if it has more than {@link #MOST_UNPACKED} (feature level 3). A grant
+ * The form in datagrams of a virtual IP's addresses if it has more than {@link #MOST_UNPACKED}. A grant
  * travels in one datagram, which 64 whole IPv6 addresses would not fit.
  *
  * <p>Each address is its length (4 or 16), its content, and its prefix length. The content of an IPv6 address is one byte with a
  * bit for each 16-bit group that differs from the previous IPv6 address, or from {@code ::}, and then those groups.
  */
 public final class PackedAddresses {
-    /** The most addresses of a virtual IP before feature level 3. */
+    /** The most addresses that a datagram lists in the plain form. */
     public static final int MOST_UNPACKED = 8;
 
     /** What is left in a datagram beside eight IPv6 voters and the longest names. Any 64 addresses of one /64 fit. */

@@ -18,7 +18,7 @@ public final class PeerAddress {
      * @throws IllegalArgumentException with what is wrong
      */
     public static ClusterAddress parse(String text) {
-        return parse(text, DEFAULT_PORT, AddressSyntax::address);
+        return parse(text, DEFAULT_PORT, IpText::parse);
     }
 
     /**
@@ -30,8 +30,8 @@ public final class PeerAddress {
     public static ClusterAddress parse(String text, int defaultPort, Function<String, InetAddress> resolver) {
         AddressSyntax.Parts parts = AddressSyntax.split(text, "IP:PORT", defaultPort);
         InetAddress ip = !parts.bracketed() && AddressSyntax.isHostName(parts.host())
-                ? AddressSyntax.address(IpText.of(resolver.apply(parts.host())))
-                : AddressSyntax.address(parts.host());
+                ? IpText.parse(IpText.of(resolver.apply(parts.host())))
+                : IpText.parse(parts.host());
         if (ip.isAnyLocalAddress()) {
             throw new IllegalArgumentException(parts.host()
                     + " is the wildcard address, which peers cannot connect to: give a specific IP address");

@@ -1,8 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
-import dev.quorumvip.agent.model.cluster.AddressSyntax;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.VipAddressException;
 import dev.quorumvip.api.VipAddressSyntax;
@@ -36,7 +35,7 @@ public record Gateways(List<InetAddress> ips) {
     static Gateways parse(String text) {
         return new Gateways(Arrays.stream(text.split(",", -1))
                 .map(ScalarText::trim)
-                .map(AddressSyntax::withoutBrackets)
+                .map(IpText::withoutBrackets)
                 .map(Gateways::address)
                 .toList());
     }
@@ -60,9 +59,9 @@ public record Gateways(List<InetAddress> ips) {
 
     /** A single address says nothing of its subnet. */
     private static boolean isNear(InetAddress gateway, VipAddress vip) {
-        int bits = gateway.getAddress().length * Byte.SIZE;
+        int bits = Cidr.bits(gateway);
         return gateway.getClass() == vip.ip().getClass()
-                && (vip.prefixLength() == bits || new Subnet(vip.ip(), vip.prefixLength()).contains(gateway));
+                && (vip.prefixLength() == bits || new Cidr(vip.ip(), vip.prefixLength()).hasInSubnet(gateway));
     }
 
     /** As it is read; the IPv4 one first. */

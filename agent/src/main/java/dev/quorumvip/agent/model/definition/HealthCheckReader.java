@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TlsSettings;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.api.DurationText;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.ProblemReason;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -155,7 +156,7 @@ final class HealthCheckReader {
     }
 
     private static ListeningCheck readListening(ObjectFields fields, String name, CheckTiming timing) {
-        Optional<String> address = fields.token("address").map(AddressSyntax::withoutBrackets);
+        Optional<String> address = fields.token("address").map(IpText::withoutBrackets);
         address.ifPresent(text -> fields.check(
                 isAddressOfMachine(text),
                 "address",
@@ -269,8 +270,8 @@ final class HealthCheckReader {
     }
 
     private static String host(ObjectFields fields) {
-        String host = fields.token("host").map(AddressSyntax::withoutBrackets).orElse(HttpCheck.DEFAULT_HOST);
-        boolean right = HealthCheck.isAddress(host) ? isAddressOfMachine(host) : isHostName(host);
+        String host = fields.token("host").map(IpText::withoutBrackets).orElse(HttpCheck.DEFAULT_HOST);
+        boolean right = IpText.looksLikeAddress(host) ? isAddressOfMachine(host) : isHostName(host);
         fields.check(
                 right, "host", "'" + ObjectFields.shown(host) + "' is neither a host name nor a unicast IP address");
         return host;
@@ -282,9 +283,8 @@ final class HealthCheckReader {
 
     private static boolean isAddressOfMachine(String text) {
         try {
-            // Raft logs may contain IPv4 addresses in IPv6 form, which AddressSyntax rejects.
-            InetAddress address =
-                    text.matches("[^%\\[]*:[^%\\[]*") ? InetAddress.ofLiteral(text) : AddressSyntax.address(text);
+            // Raft logs may contain IPv4 addresses in IPv6 form, which IpText rejects.
+            InetAddress address = text.matches("[^%\\[]*:[^%\\[]*") ? InetAddress.ofLiteral(text) : IpText.parse(text);
             return !address.isAnyLocalAddress() && !address.isMulticastAddress();
         } catch (IllegalArgumentException e) {
             return false;

@@ -50,7 +50,7 @@ final class HealthCheckWriter {
                 .put("successes", timing.successThreshold())
                 .put("startDelay", DurationText.of(timing.startDelay()));
         if (timing.weight() != 0) {
-            // Agents of 0.1.0 do not know it.
+            // Omitted if unused, as in stored logs.
             node.put("weight", timing.weight());
         }
         if (!timing.nodes().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.check.Credentials;
 import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.ProblemReason;
@@ -149,7 +150,7 @@ public final class ObjectFields {
                         ProblemReason.NOT_A_STRING,
                         wanted)
                 .flatMap(text -> understood(name, ProblemReason.INVALID_VALUE, text.asText(), DurationText::parse));
-        // Agents of 0.2.0 and earlier read nothing finer.
+        // Stored logs have nothing finer, and a replay compares definitions.
         return given.map(duration -> duration.truncatedTo(ChronoUnit.MICROS)).filter(duration -> {
             boolean fits = duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0;
             if (!fits) {
@@ -299,7 +300,11 @@ public final class ObjectFields {
                 .check(
                         command.values().stream().noneMatch(part -> part.indexOf('\0') >= 0),
                         name,
-                        "contains a NUL character");
+                        "contains a NUL character")
+                .check(
+                        !command.containsValue(Credentials.HIDDEN),
+                        name,
+                        "has hidden arguments: read the definition as an administrator");
         return List.copyOf(command.values());
     }
 

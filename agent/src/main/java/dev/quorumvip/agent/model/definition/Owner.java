@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  *
  * @param id names the object for good: 1 to 128 printable characters of ASCII without blanks
  * @param generation grows with each version of the object
- * @param kind empty if the owner has not said, as operators before feature level 4 cannot
+ * @param kind empty if the owner did not specify it
  */
 public record Owner(String id, long generation, Optional<Kind> kind) {
     private static final Pattern ID = Pattern.compile("[!-~]{1,128}");

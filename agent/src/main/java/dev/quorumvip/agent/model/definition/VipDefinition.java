@@ -1,9 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
-import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
-import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.VipSpec;
@@ -87,58 +85,13 @@ public record VipDefinition(
     }
 
     /**
-     * The fields in use that older agents cannot read. Add every new field here. All checks derive from this list: until the
+     * The fields in use that need more than the base level. Add every new field here. All checks derive from this list: until the
      * cluster has the required level, the REST API rejects the field by name, and no leader appends it to the log.
-     * {@link DefinitionWriter} must omit the field when it is unused, so that older agents can still read the definition.
+     * {@link DefinitionWriter} must omit the field when it is unused, so that the previous release can still read the definition.
      * {@link FeatureLevel} explains which level to use.
      */
     public List<LaterField> laterFields() {
         List<LaterField> later = new ArrayList<>();
-        if (!gateways.equals(Gateways.NONE)) {
-            later.add(new LaterField("gateway", new FeatureLevel(2)));
-        }
-        if (!ports.isEmpty()) {
-            later.add(new LaterField("ports", new FeatureLevel(2)));
-        }
-        if (!egress.equals(Egress.NONE)) {
-            later.add(new LaterField("egress", new FeatureLevel(2)));
-        }
-        if (!weighted().isEmpty()) {
-            later.add(new LaterField("healthChecks.weight", new FeatureLevel(2)));
-        }
-        if (addresses.size() > PackedAddresses.MOST_UNPACKED) {
-            later.add(new LaterField("addresses[" + PackedAddresses.MOST_UNPACKED + "]", FeatureLevel.THIRD));
-        }
-        if (!nodes.isEmpty()) {
-            later.add(new LaterField("nodes", FeatureLevel.THIRD));
-        }
-        if (healthChecks.stream().anyMatch(check -> !check.timing().nodes().isEmpty())) {
-            later.add(new LaterField("healthChecks.nodes", FeatureLevel.THIRD));
-        }
-        for (CheckKind kind : List.of(CheckKind.LISTENING, CheckKind.PROCESS)) {
-            if (healthChecks.stream().anyMatch(check -> check.kind() == kind)) {
-                later.add(new LaterField("healthChecks." + DefinitionWriter.word(kind), FeatureLevel.THIRD));
-            }
-        }
-        if (healthChecks.stream()
-                .anyMatch(check -> check.timing().retryInterval().isPresent())) {
-            later.add(new LaterField("healthChecks.retryInterval", FeatureLevel.THIRD));
-        }
-        if (healthChecks.stream()
-                .filter(check -> check.kind() == CheckKind.EXEC)
-                .map(HealthCheck::timing)
-                .anyMatch(timing -> timing.timeout().compareTo(timing.interval()) > 0)) {
-            later.add(new LaterField("healthChecks.timeout", FeatureLevel.THIRD));
-        }
-        if (advertise != Advertise.LAYER2) {
-            later.add(new LaterField("advertise", FeatureLevel.THIRD));
-        }
-        if (connections != Connections.RESET) {
-            later.add(new LaterField("connections", FeatureLevel.THIRD));
-        }
-        if (owner.flatMap(Owner::kind).isPresent()) {
-            later.add(new LaterField("ownerKind", FeatureLevel.FOURTH));
-        }
         return List.copyOf(later);
     }
 
@@ -147,7 +100,7 @@ public record VipDefinition(
         return laterFields().stream()
                 .map(LaterField::level)
                 .max(Comparator.naturalOrder())
-                .orElse(FeatureLevel.FIRST);
+                .orElse(FeatureLevel.BASE);
     }
 
     /** Returns a definition with these addresses, and defaults for all other fields. */
@@ -372,7 +325,7 @@ public record VipDefinition(
     }
 
     /**
-     * A field of a definition that agents of 0.1.0 cannot read.
+     * A field of a definition that needs more than the base level.
      *
      * @param name the field's name in the API
      * @param level the feature level that the field requires

@@ -40,23 +40,25 @@ public final class ClusterEvents {
     private final List<Changed> changedVips;
     private final @Nullable Instant at;
 
-    private ClusterEvents(long index, ClusterState before, ClusterState after) {
+    private ClusterEvents(long index, Optional<Instant> time, ClusterState before, ClusterState after) {
         this.index = index;
         this.before = before;
         this.after = after;
         this.changedVips = VipChanges.between(before, after);
-        this.at = proposedAt();
+        this.at = assignedAt().or(() -> time).orElse(null);
     }
 
     /**
      * The events of one entry, in an order that is the same on every node.
      *
      * @param index of the entry
+     * @param time of the entry, if it has one
      * @param before the state that it was applied to
      * @param after the state that it led to
      */
-    public static List<ClusterEvent> between(long index, ClusterState before, ClusterState after) {
-        ClusterEvents entry = new ClusterEvents(index, before, after);
+    public static List<ClusterEvent> between(
+            long index, Optional<Instant> time, ClusterState before, ClusterState after) {
+        ClusterEvents entry = new ClusterEvents(index, time, before, after);
         entry.members();
         if (!before.voters().equals(after.voters())) {
             after.voters().ifPresent(entry::voters);
@@ -246,10 +248,10 @@ public final class ClusterEvents {
                 .orElse("removed node " + node);
     }
 
-    /** The time at which the entry was proposed. Only assignments contain it, and it is valid for the whole entry. */
-    private @Nullable Instant proposedAt() {
+    /** The time of the entry's assignments, which its other events share. */
+    private Optional<Instant> assignedAt() {
         if (before.lastGrant() == after.lastGrant()) {
-            return null;
+            return Optional.empty();
         }
         return changedVips.stream()
                 .flatMap(vip -> vip.after().stream())
@@ -258,7 +260,6 @@ public final class ClusterEvents {
                         .isPresent())
                 .flatMap(v -> v.lastTransition().stream())
                 .map(t -> Instant.ofEpochMilli(t.atEpochMillis()))
-                .findFirst()
-                .orElse(null);
+                .findFirst();
     }
 }

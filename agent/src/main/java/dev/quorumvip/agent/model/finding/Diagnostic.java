@@ -37,18 +37,17 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
         /** A cluster may still know this address. */
         CONTACT,
         /** The founder of a recovered cluster waits until the old cluster's leases have expired. */
-        OLD_LEASES
+        OLD_LEASES,
+        /** A restarted member asks the others whether its disk was rolled back. */
+        MEMBERS
     }
 
     /** @param lastAnswer the text of a member's last answer */
     record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer)
             implements OfCluster {}
 
-    /** An agent before 0.3.0 belongs to no cluster, and reports only its state. */
+    /** The agent belongs to no cluster, and no other finding says why. */
     record OutsideCluster(String node, MembershipState state) implements OfCluster {}
-
-    /** Any warning of an agent before 0.3.0. */
-    record AgentWarning(String text) implements OfCluster {}
 
     record ClusterReplaced(ClusterAddress founder) implements OfCluster {}
 
@@ -67,9 +66,18 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     /** @param leaseNeeded the lease duration with which the round trip would be short enough */
     record VoterDistant(String voter, List<String> from, Duration leaseNeeded) implements OfCluster {}
 
+    /** The finding's subject acknowledges leases, but its log does not follow. */
+    record VoterWithoutLog() implements OfCluster {}
+
+    /** The node has a lease, but no current view of the members and VIPs. */
+    record StatusUnknown(String node) implements OfCluster {}
+
     record MemberDrained(String member) implements OfCluster {}
 
     record OlderRelease(String member) implements OfCluster {}
+
+    /** These members run a release that does not support the base level, so this node waits. */
+    record UpgradeBlocked(List<String> members) implements OfCluster {}
 
     /** @param protocol {@code TCP} or {@code UDP} */
     record PortBlocked(List<String> from, String to, ClusterAddress address, String protocol) implements OfCluster {}

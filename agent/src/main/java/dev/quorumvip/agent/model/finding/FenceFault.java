@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.model.finding;
 
-/** Why the agent's commands do not reach the kernel fence. */
+/** Why the agent's commands do not reach the kernel fence as packets. */
 public enum FenceFault {
     LOOPBACK_DOWN,
     LOOPBACK_WITHOUT_ARP,

@@ -12,13 +12,15 @@ public sealed interface MachineDiagnostic extends Diagnostic {
         CPU_STARVED,
         FENCE_NOT_ARMED,
         NO_CLUSTER_SECRET,
-        PLAINTEXT_ACCEPTED,
         REST_OPEN,
         FOUNDING_VIPS_CHANGED
     }
 
     /** @param intended whether the configuration disables the fence */
     record NoKernelFence(boolean intended, String error) implements MachineDiagnostic {}
+
+    /** @param fault why the commands cannot be packets */
+    record FenceUsesTransactions(FenceFault fault) implements MachineDiagnostic {}
 
     /** Without a fault and an error, the fence is too slow. */
     record FenceFails(String family, Optional<FenceFault> fault, Optional<String> error, List<String> vips)
@@ -30,12 +32,15 @@ public sealed interface MachineDiagnostic extends Diagnostic {
     /** @param error empty if the kernel is too slow */
     record CannotAnnounce(String iface, Optional<String> error, List<String> vips) implements MachineDiagnostic {}
 
-    record PortsNotLimited(String error) implements MachineDiagnostic {}
+    record PortsNotLimited(Optional<String> error) implements MachineDiagnostic {}
 
     record NoEgress(String error) implements MachineDiagnostic {}
 
     /** @param error empty unless a write has failed */
     record DiskTrouble(DiskState state, String error) implements MachineDiagnostic {}
+
+    /** The disk is full, and writes use the space that the agent has set aside. */
+    record DiskReserveInUse() implements MachineDiagnostic {}
 
     record InterfaceDown(String iface) implements MachineDiagnostic {}
 

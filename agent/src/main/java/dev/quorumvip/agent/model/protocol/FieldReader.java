@@ -372,6 +372,10 @@ final class FieldReader {
                 list("assignments", this::assignedVip));
     }
 
+    DiskGeneration generation() throws PacketFormatException {
+        return new DiskGeneration(i64("run"), i64("generation"));
+    }
+
     Ballot ballot() throws PacketFormatException {
         return new Ballot(i64("ballot number"), node("proposer"));
     }

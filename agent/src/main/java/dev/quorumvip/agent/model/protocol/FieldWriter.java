@@ -197,6 +197,10 @@ final class FieldWriter {
         return this;
     }
 
+    FieldWriter generation(DiskGeneration generation) {
+        return i64(generation.run()).i64(generation.number());
+    }
+
     FieldWriter voters(VoterSet voters) {
         version(voters.version()).u8(voters.members().size(), "number of voters");
         for (Map.Entry<NodeId, ClusterAddress> voter : voters.members().entrySet()) {

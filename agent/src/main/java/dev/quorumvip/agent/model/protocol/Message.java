@@ -157,7 +157,7 @@ public sealed interface Message {
      * @param revoked whether the holder has to remove the addresses and release the grant
      * @param probe set if no node has had the addresses yet. They have to be probed first, and this policy decides what to do if
      *     another machine has them
-     * @param change set while the holder has not confirmed a change of the VIP under this grant; from feature level 3
+     * @param change set while the holder has not confirmed a change of the VIP under this grant
      */
     record AssignedVip(
             String vip,
@@ -325,23 +325,22 @@ public sealed interface Message {
         /** The VIP's interface, given by name, pattern or subnet, does not exist, is down, or has no carrier. */
         NO_INTERFACE,
         /**
-         * The node can serve the VIP, but checks with a weight fail. Agents of 0.1.0 cannot read this, but
-         * they cannot read such definitions either.
+         * The node can serve the VIP, but checks with a weight fail.
          */
         LOWERED,
-        /** The VIP is routed, and the node has no established BGP session. From feature level 3. */
+        /** The VIP is routed, and the node has no established BGP session. */
         NO_BGP_SESSION,
-        /** The VIP is attached by a provider program, and the node has none. From feature level 3. */
+        /** The VIP is attached by a provider program, and the node has none. */
         NO_PROVIDER,
-        /** The node's provider program keeps failing. The node is a last resort. From feature level 4. */
+        /** The node's provider program keeps failing. The node is a last resort. */
         PROVIDER_FAILING,
-        /** The provider attaches the VIP's /64 as a whole, and the node lacks the first VIP in it. From feature level 4. */
+        /** The provider attaches the VIP's /64 as a whole, and the node lacks the first VIP in it. */
         SUBNET_ELSEWHERE,
-        /** The node cannot open a gate for an address family of the VIP. From feature level 5. */
+        /** The node cannot open a gate for an address family of the VIP. */
         FENCE_FAILING,
-        /** The node cannot bind an address of the VIP. From feature level 5. */
+        /** The node cannot bind an address of the VIP. */
         CANNOT_BIND,
-        /** The node cannot send frames on the VIP's interface. The node is a last resort. From feature level 5. */
+        /** The node cannot send frames on the VIP's interface. The node is a last resort. */
         CANNOT_ANNOUNCE
     }
 
@@ -364,7 +363,6 @@ public sealed interface Message {
 
     /**
      * A former holder tells the leader how long the applications of revoked VIPs have been down. The message is informational.
-     * From feature level 3.
      */
     record Downtimes(UUID clusterId, SessionId session, List<Downtime> downtimes) implements InCluster {
         public Downtimes {
@@ -407,7 +405,7 @@ public sealed interface Message {
      */
     record Stray(VipAddress address, String interfaceName) {}
 
-    /** A node tells the voters whether it reaches the segments of VIPs, for use in placement. From feature level 3. */
+    /** A node tells the voters whether it reaches the segments of VIPs, for use in placement. */
     record Segments(UUID clusterId, SessionId session, List<SegmentReach> segments) implements SessionReport {
         public Segments {
             segments = List.copyOf(segments);
@@ -476,8 +474,7 @@ public sealed interface Message {
     record ProbeReply(UUID clusterId, boolean listening) implements InCluster {}
 
     /**
-     * A node reports to the voters which members it cannot reach, by protocol. Below feature level 4 it lists only members that
-     * it knows to be running.
+     * A node reports to the voters which members it cannot reach, by protocol.
      */
     record Unreachable(UUID clusterId, List<NodeId> tcp, List<NodeId> udp) implements InCluster {
         public Unreachable {
@@ -488,7 +485,6 @@ public sealed interface Message {
 
     /**
      * A node reports one of its findings to the voters, for the status. All are sent after a change, and repeated periodically.
-     * From feature level 3.
      *
      * @param count how many findings the node has
      * @param index which of them this is, from 0
@@ -503,10 +499,10 @@ public sealed interface Message {
         public static final int MOST_VIPS = 3;
     }
 
-    /** A node reports the results of its rehearsals to the voters. From feature level 5. */
+    /** A node reports the results of its rehearsals to the voters. */
     record Proofs(UUID clusterId, SessionId session, Proof proof) implements SessionReport {}
 
-    /** Nodes share the clients of their VIPs, so that connections can be reset when a VIP moves. From feature level 3. */
+    /** Nodes share the clients of their VIPs, so that connections can be reset when a VIP moves. */
     record AboutClients(UUID clusterId, ClientMessage body) implements InCluster {}
 
     /** A member tells a node that sends no renewals where the cluster is. */
@@ -537,8 +533,7 @@ public sealed interface Message {
             implements Message {}
 
     /**
-     * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports. Agents of 0.1.0 drop
-     * this message, so a node that does not answer is assumed to run that version.
+     * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports.
      */
     record AskLevel(UUID clusterId, FeatureLevel level) implements InCluster {}
 
@@ -548,7 +543,7 @@ public sealed interface Message {
      * @param epoch the epoch of the sender's session, 0 for none. After a restart the node may run another release
      * @param told the cluster's level in the request
      * @param readable the highest level that the sender supports
-     * @param restarted whether an earlier process of this node had sessions. That may have been an older release
+     * @param restarted whether an earlier process of this node had sessions. Only the previous release reads it
      */
     record LevelReply(UUID clusterId, long epoch, FeatureLevel told, FeatureLevel readable, boolean restarted)
             implements InCluster {}
@@ -576,7 +571,7 @@ public sealed interface Message {
         record Chosen(Founder founder) implements Founding {}
     }
 
-    /** A message about a lost cluster. Agents before 0.3.0 drop these. */
+    /** A message about a lost cluster or a disk that was rolled back. */
     sealed interface Recovery extends Message {
         /** Before a recovery, a node asks the members whether they are running. */
         record Ask(UUID clusterId) implements Recovery {}
@@ -596,9 +591,22 @@ public sealed interface Message {
 
         /** The answer to {@link Replaced}: the sender does not act as a member of the cluster, even after a restart. */
         record Noted(UUID clusterId, UUID successor) implements Recovery {}
+
+        /** The last generation of each of the sender's recent runs, oldest first. From feature level 6. */
+        record History(UUID clusterId, List<DiskGeneration> history) implements Recovery {
+            public History {
+                history = List.copyOf(history);
+            }
+        }
+
+        /** The answer to {@link History}: the newest generation of that node's disk that the sender has seen. */
+        record HistoryReply(UUID clusterId, NodeId about, Optional<DiskGeneration> seen) implements Recovery {}
+
+        /** The sender is a new node, and replaces the member at its address, whose disk was rolled back. */
+        record RolledBack(UUID clusterId) implements Recovery {}
     }
 
-    /** Asks whichever agent runs at an address for its state. From feature level 4. */
+    /** Asks whichever agent runs at an address for its state. */
     record AskState(UUID clusterId) implements Message {}
 
     /** The answer to {@link AskState}. */

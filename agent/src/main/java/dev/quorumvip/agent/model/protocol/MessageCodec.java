@@ -166,6 +166,10 @@ public final class MessageCodec {
                         .i64(m.by().atEpochMillis())
                         .address(m.by().founder());
             case Recovery.Noted m -> out.uuid(m.clusterId()).uuid(m.successor());
+            case Recovery.History m -> out.uuid(m.clusterId()).list(m.history(), out::generation, "generations");
+            case Recovery.HistoryReply m ->
+                out.uuid(m.clusterId()).node(m.about()).optional(m.seen(), out::generation);
+            case Recovery.RolledBack m -> out.uuid(m.clusterId());
             case Message.AskState m -> out.uuid(m.clusterId());
             case Message.StateReply m -> out.code(WireCodes.PEER_STATE, m.state());
         }
@@ -279,6 +283,11 @@ public final class MessageCodec {
                 new Recovery.Replaced(
                         in.uuid("cluster id"),
                         new RecoveredCluster(in.uuid("successor"), in.i64("time"), in.address("founder address")));
+            case HISTORY -> new Recovery.History(in.uuid("cluster id"), in.list("generations", in::generation));
+            case HISTORY_REPLY ->
+                new Recovery.HistoryReply(
+                        in.uuid("cluster id"), in.node("node"), in.optional("generation", in::generation));
+            case ROLLED_BACK -> new Recovery.RolledBack(in.uuid("cluster id"));
             case ASK_STATE -> new Message.AskState(in.uuid("cluster id"));
             case STATE_REPLY -> new Message.StateReply(in.code(WireCodes.PEER_STATE));
             case REPLACED_NOTED -> new Recovery.Noted(in.uuid("cluster id"), in.uuid("successor"));

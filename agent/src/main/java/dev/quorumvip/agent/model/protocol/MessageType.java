@@ -47,6 +47,9 @@ public enum MessageType {
     RECOVERY_ANSWER(49, Message.Recovery.Answer.class),
     REPLACED(50, Message.Recovery.Replaced.class),
     REPLACED_NOTED(51, Message.Recovery.Noted.class),
+    HISTORY(52, Message.Recovery.History.class),
+    HISTORY_REPLY(53, Message.Recovery.HistoryReply.class),
+    ROLLED_BACK(54, Message.Recovery.RolledBack.class),
     ASK_STATE(56, Message.AskState.class),
     STATE_REPLY(57, Message.StateReply.class);
 

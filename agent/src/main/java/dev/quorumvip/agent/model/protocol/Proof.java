@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node has recently done of the work that a failover asks of it (docs/adr/0064-rehearsed-failovers.md).
+ * What a node has recently done of the work that a failover asks of it (docs/adr/0014-node-table-and-rehearsals.md).
  *
  * @param sync how long one sync took in the last write that finished
  * @param gates false if the node cannot open a gate of an address family that it may need

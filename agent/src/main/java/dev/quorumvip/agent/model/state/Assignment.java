@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param probeFirst whether the holder has to probe the addresses first, because no node has had them yet
  * @param revokedBecause why the holder was asked to release, if it was
  * @param amendment a change of the VIP that the holder has not completed yet
- * @param stay why the holder keeps the VIP although it should not; from feature level 3
+ * @param stay why the holder keeps the VIP although it should not
  */
 public record Assignment(
         SessionId session,

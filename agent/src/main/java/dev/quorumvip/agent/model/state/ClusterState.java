@@ -108,7 +108,7 @@ public record ClusterState(
         return switch (command) {
             case Command.Found c -> found(c);
             case Command c when !founded() -> refuse(RefusalCause.NOT_FOUNDED);
-            case Command c when !level().covers(c.neededLevel()) -> refuse(RefusalCause.LEVEL_TOO_LOW);
+            case Command c when !mayApply(c) -> refuse(RefusalCause.LEVEL_TOO_LOW);
             case Command.RaiseLevel c -> raise(c);
             case Command.AddMember c -> MembershipRules.add(this, c);
             case Command.SucceedMember c -> MembershipRules.succeed(this, c);
@@ -147,6 +147,22 @@ public record ClusterState(
         };
     }
 
+    /** Logs below the base level contain commands that no leader appends at their level any more. */
+    private boolean mayApply(Command command) {
+        return FeatureLevel.BASE.covers(command.neededLevel()) || level().covers(command.neededLevel());
+    }
+
+    /**
+     * The level without which the leader must not append these commands, because a member might not read them, or might apply
+     * them differently. Below the base level, it may only raise the level.
+     */
+    public Optional<FeatureLevel> missingLevel(List<Command> proposal) {
+        return proposal.stream()
+                .map(Command::neededLevel)
+                .filter(needed -> founded() && !level().covers(needed))
+                .findFirst();
+    }
+
     private Applied expect(boolean met) {
         return met ? acceptUnchanged() : refuse(RefusalCause.NOT_AS_EXPECTED);
     }
@@ -178,8 +194,9 @@ public record ClusterState(
             c.numbersAbove().ifPresent(floor -> {
                 copy.lastDefinition = floor;
                 copy.lastGrant = floor;
-                copy.raisedLevel = Optional.of(FeatureLevel.FOURTH);
+                copy.raisedLevel = Optional.of(ReplayRules.RECOVERED);
             });
+            c.level().ifPresent(level -> copy.raisedLevel = Optional.of(level));
         }));
     }
 
@@ -263,7 +280,7 @@ public record ClusterState(
         return withVips(table().with(vip), grant.value());
     }
 
-    private ClusterState withVips(SortedMap<String, Vip> nextVips, long nextLastGrant) {
+    ClusterState withVips(SortedMap<String, Vip> nextVips, long nextLastGrant) {
         return with(copy -> {
             copy.vips = nextVips;
             copy.lastGrant = nextLastGrant;

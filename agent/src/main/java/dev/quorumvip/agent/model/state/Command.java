@@ -12,12 +12,10 @@ import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import java.net.InetAddress;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * The commands in the log. {@link ClusterState#apply} accepts or refuses each, with the same result on every node. A
@@ -31,24 +29,32 @@ public sealed interface Command {
      * The leader refuses commands that need a higher level than the cluster has.
      */
     default FeatureLevel neededLevel() {
-        return FeatureLevel.FIRST;
+        return FeatureLevel.BASE;
     }
 
     /**
      * The first entry of a cluster. The founder is its only member and its only voter.
      *
-     * @param numbersAbove after a recovery: all grants and definitions get higher numbers than this. Such a cluster
-     *     starts at feature level 4
+     * @param numbersAbove after a recovery: all grants and definitions get higher numbers than this
+     * @param level the feature level that the cluster starts at. A recovered cluster has none here, because it keeps the level
+     *     of the lost one
      */
     record Found(
             UUID clusterId,
             NodeId founder,
             String name,
             ClusterAddress address,
-            @LeftOutWhenEmpty Optional<Long> numbersAbove)
+            @LeftOutWhenEmpty Optional<Long> numbersAbove,
+            @LeftOutWhenEmpty Optional<FeatureLevel> level)
             implements Command {
+        /** Founds a new cluster, at the newest level. */
         public Found(UUID clusterId, NodeId founder, String name, ClusterAddress address) {
-            this(clusterId, founder, name, address, Optional.empty());
+            this(clusterId, founder, name, address, Optional.empty(), Optional.of(FeatureLevel.NEWEST));
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return level.orElse(FeatureLevel.BASE);
         }
     }
 
@@ -125,7 +131,7 @@ public sealed interface Command {
     record RenameVip(String vip, String to, VipDefinition definition) implements Command {
         @Override
         public FeatureLevel neededLevel() {
-            return Collections.max(List.of(FeatureLevel.THIRD, definition.neededLevel()));
+            return definition.neededLevel();
         }
     }
 
@@ -152,20 +158,10 @@ public sealed interface Command {
                             .isPresent()
                     : revision.isEmpty();
         }
-
-        @Override
-        public FeatureLevel neededLevel() {
-            return FeatureLevel.FOURTH;
-        }
     }
 
     /** Like {@link ExpectVip}, for all labels of a member. */
-    record ExpectLabels(NodeId node, SortedMap<String, String> labels) implements Command {
-        @Override
-        public FeatureLevel neededLevel() {
-            return FeatureLevel.FOURTH;
-        }
-    }
+    record ExpectLabels(NodeId node, SortedMap<String, String> labels) implements Command {}
 
     /** Applies all commands in order, or none if one of them is refused. */
     record Transaction(List<Command> commands) implements Command {
@@ -175,10 +171,10 @@ public sealed interface Command {
 
         @Override
         public FeatureLevel neededLevel() {
-            return Stream.concat(
-                            Stream.of(FeatureLevel.THIRD), commands.stream().map(Command::neededLevel))
+            return commands.stream()
+                    .map(Command::neededLevel)
                     .max(FeatureLevel::compareTo)
-                    .orElseThrow();
+                    .orElse(FeatureLevel.BASE);
         }
     }
 
@@ -233,31 +229,16 @@ public sealed interface Command {
         public ConfirmAmendment {
             unbound = List.copyOf(unbound);
         }
-
-        @Override
-        public FeatureLevel neededLevel() {
-            return FeatureLevel.THIRD;
-        }
     }
 
-    /** Records how long the move with this grant took, for display. It also records that the addresses were bound. */
-    record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {
-        @Override
-        public FeatureLevel neededLevel() {
-            return timing.detectionMillis().isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
-        }
-    }
+    /** Records how long the move with this grant took, for display. */
+    record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {}
 
     /** Records that the addresses were bound under this grant, so that the next holder need not probe them. */
     record RecordClaim(String vip, GrantNumber grant) implements Command {}
 
     /** Records why a VIP stays on a holder that it should leave, or that this is over. It is for display only. */
-    record RecordStay(String vip, GrantNumber grant, Optional<Stay> stay) implements Command {
-        @Override
-        public FeatureLevel neededLevel() {
-            return FeatureLevel.THIRD;
-        }
-    }
+    record RecordStay(String vip, GrantNumber grant, Optional<Stay> stay) implements Command {}
 
     /**
      * Records that another machine has an address of a VIP, or that this is over. It is for display only.
@@ -290,7 +271,12 @@ public sealed interface Command {
 
     /**
      * Raises the feature level, because all members support {@code level}. Later entries may need it. Agents that do
-     * not support it do not know this command either, and stop here.
+     * not support it stop here.
      */
-    record RaiseLevel(FeatureLevel level) implements Command {}
+    record RaiseLevel(FeatureLevel level) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.FIRST;
+        }
+    }
 }

@@ -1,16 +1,21 @@
 package dev.quorumvip.agent.model.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import dev.quorumvip.agent.model.json.WrongJsonException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The bytes of log entries, of the answers to them, and of snapshots: UTF-8 JSON, each with its version.
  *
  * <pre>
- * entry     {"v":1,"commands":[{"type":"settled","version":2}, …]}
+ * entry     {"v":1,"commands":[{"type":"settled","version":2}, …],"atEpochMillis":…}
  * answer    {"v":1,"outcomes":[{"type":"accepted"}, …]}
  * snapshot  {"v":1,"state":{"clusterId":…, …}}
+ * delta     {"v":1,"delta":{"base":7,"index":9,"changed":{"clusterId":…, …}, …}}
  * </pre>
  *
  * <p>Log files outlive versions of the program: what version 1 means never changes. Whatever is not known exactly, be
@@ -21,20 +26,45 @@ public final class LogCodec {
 
     private LogCodec() {}
 
-    private record Entry(int v, List<Command> commands) {}
+    /** @param atEpochMillis when the leader accepted the entry. It needs feature level 6, and is for display only */
+    public record Entry(
+            int v, List<Command> commands, @LeftOutWhenEmpty Optional<Long> atEpochMillis) {
+        public Optional<Instant> at() {
+            return atEpochMillis.map(Instant::ofEpochMilli);
+        }
+    }
 
     private record Answer(int v, List<Outcome> outcomes) {}
 
     private record Snapshot(int v, ClusterState state) {}
 
+    private record Delta(int v, StateDelta delta) {}
+
     /** One log entry, which holds a batch of commands. */
     public static byte[] encodeEntry(List<Command> commands) {
-        return StoredJson.JSON.write(new Entry(VERSION, commands));
+        return StoredJson.JSON.write(new Entry(VERSION, commands, Optional.empty()));
+    }
+
+    /** Whether all members can read a time in the entry that follows this state. */
+    public static boolean mayHaveTime(ClusterState state, List<Command> commands) {
+        return state.founded()
+                ? state.level().covers(FeatureLevel.SIXTH)
+                : commands.stream().anyMatch(command -> command.neededLevel().covers(FeatureLevel.SIXTH));
+    }
+
+    /** One log entry with its time, where {@link #mayHaveTime} allows that. */
+    public static byte[] encodeEntry(List<Command> commands, Instant at) {
+        return StoredJson.JSON.write(new Entry(VERSION, commands, Optional.of(at.toEpochMilli())));
+    }
+
+    /** One log entry, with its time. */
+    public static Entry decodeWholeEntry(byte[] bytes) throws UnknownEntryException {
+        return decode(bytes, Entry.class, "log entry");
     }
 
     /** The commands of one log entry, in order. */
     public static List<Command> decodeEntry(byte[] bytes) throws UnknownEntryException {
-        return decode(bytes, Entry.class, "log entry").commands();
+        return decodeWholeEntry(bytes).commands();
     }
 
     /** What became of the commands of one entry. */
@@ -55,6 +85,15 @@ public final class LogCodec {
     /** The whole state. */
     public static ClusterState decodeSnapshot(byte[] bytes) throws UnknownEntryException {
         return decode(bytes, Snapshot.class, "snapshot").state();
+    }
+
+    /** The leader's answer to a spare. */
+    public static byte[] encodeDelta(StateDelta delta) {
+        return StoredJson.JSON.write(new Delta(VERSION, delta));
+    }
+
+    public static StateDelta decodeDelta(byte[] bytes) throws UnknownEntryException {
+        return decode(bytes, Delta.class, "state").delta();
     }
 
     private static <T> T decode(byte[] bytes, Class<T> type, String what) throws UnknownEntryException {

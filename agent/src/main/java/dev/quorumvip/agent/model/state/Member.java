@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.state;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -35,7 +34,6 @@ public record Member(
         boolean drained,
         long lastEpoch,
         boolean open) {
-    private static final FeatureLevel NAMES_CHANGE = new FeatureLevel(2);
 
     public Member {
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -59,7 +57,7 @@ public record Member(
 
     /** Whether {@code other} is a new name for it that it can have now. */
     public boolean canBeCalled(String other, ClusterState state) {
-        return state.level().covers(NAMES_CHANGE)
+        return ReplayRules.renamesMembers(state.level())
                 && !name.equals(other)
                 && state.members().values().stream()
                         .noneMatch(member -> !member.leaving() && member.name().equals(other));

@@ -9,7 +9,7 @@ public final class SharedAddresses {
 
     /**
      * An IPv6 link-local address is unique only on its link (RFC 4007 §5). Both VIPs have to name their interfaces: a default,
-     * a pattern or a subnet may choose the other's interface on some machine. Needs feature level 3.
+     * a pattern or a subnet may choose the other's interface on some machine.
      */
     public static boolean allowed(InetAddress ip, InterfaceChoice one, InterfaceChoice other) {
         return ip.isLinkLocalAddress()

@@ -34,6 +34,6 @@ public enum TransitionReason {
     UNHEALTHY,
     /** A machine outside the cluster had the address. */
     ADDRESS_CONFLICT,
-    /** The old holder lost its BGP session, or its provider program kept failing. From feature level 3. */
+    /** The old holder lost its BGP session, or its provider program kept failing. */
     ADVERTISE_FAILED
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param committedMillis when the leader had applied the assignment
  * @param boundMillis when the new holder had bound the address
  * @param announcedMillis when it had announced it; empty if it could not
- * @param detectionMillis how long clients had probably been without service when the cause was detected; from feature level 3
+ * @param detectionMillis how long clients had probably been without service when the cause was detected
  */
 public record TransitionTiming(
         Optional<Long> closedMillis,

@@ -92,13 +92,13 @@ public record Vip(
     /**
      * The same VIP with a new definition.
      *
-     * @param amendable whether all members can change a VIP under its grant. Otherwise it is revoked if it binds differently
+     * @param amendable see {@link ReplayRules#amendsHeldVips}
      */
     Vip withDefinition(DefinitionNumber newNumber, VipDefinition next, boolean amendable) {
         return redefined(name, newNumber, next, amendable);
     }
 
-    /** The same VIP under another name. It keeps its holder if an address stays. Needs feature level 3. */
+    /** The same VIP under another name. It keeps its holder if an address stays. */
     Vip renamed(String newName, DefinitionNumber newNumber, VipDefinition next) {
         return redefined(newName, newNumber, next, true);
     }
@@ -192,7 +192,7 @@ public record Vip(
     }
 
     Vip withTiming(TransitionTiming timing) {
-        return withClaim().with(copy -> copy.lastTransition = lastTransition.map(t -> t.withTiming(timing)));
+        return with(copy -> copy.lastTransition = lastTransition.map(t -> t.withTiming(timing)));
     }
 
     /** Records that the holder has bound it, unless the VIP was revoked in the meantime. */

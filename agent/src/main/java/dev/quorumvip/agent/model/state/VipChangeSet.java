@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.state;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import java.util.List;
@@ -31,8 +30,8 @@ public record VipChangeSet(SortedMap<String, VipDefinition> set, SortedSet<Strin
     }
 
     /** Dry-runs the changes on a state that contains only these VIPs. */
-    public Optional<Refusal> refusal(Map<String, VipDefinition> present, FeatureLevel level) {
-        ClusterState before = stateWith(present, level);
+    public Optional<Refusal> refusal(Map<String, VipDefinition> present) {
+        ClusterState before = stateWith(present);
         ClusterState after = before;
         for (Map.Entry<String, Command> change : changes(present).entrySet()) {
             ClusterState.Applied applied = after.apply(change.getValue());
@@ -76,11 +75,9 @@ public record VipChangeSet(SortedMap<String, VipDefinition> set, SortedSet<Strin
                                                 a.ip(), one.interfaceChoice(), other.interfaceChoice())));
     }
 
-    private static ClusterState stateWith(Map<String, VipDefinition> vips, FeatureLevel level) {
+    private static ClusterState stateWith(Map<String, VipDefinition> vips) {
         ClusterState state = ClusterState.unfounded()
                 .apply(new Command.Found(new UUID(0, 0), new NodeId(1), "check", ClusterAddress.parse("127.0.0.1:1")))
-                .state()
-                .apply(new Command.RaiseLevel(level))
                 .state();
         for (Map.Entry<String, VipDefinition> vip : vips.entrySet()) {
             state = state.apply(new Command.SetVip(vip.getKey(), vip.getValue()))

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.state;
 
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.Owner;
@@ -73,7 +72,7 @@ final class VipRules {
         return ClusterState.accept(state.withDefinitionOf(
                 known == null
                         ? Vip.defined(name, number, definition)
-                        : known.withDefinition(number, definition, state.level().covers(FeatureLevel.THIRD))));
+                        : known.withDefinition(number, definition, ReplayRules.amendsHeldVips(state.level()))));
     }
 
     private static boolean isTaken(ClusterState state, String name, VipDefinition definition) {
@@ -87,7 +86,7 @@ final class VipRules {
 
     /** The holder of {@code other} may still have the address on the interface of a former definition. */
     private static boolean mayShare(ClusterState state, InetAddress ip, VipDefinition definition, Vip other) {
-        return state.level().covers(FeatureLevel.THIRD)
+        return ReplayRules.sharesLinkLocalAddresses(state.level())
                 && Stream.concat(
                                 Stream.of(other.definition().interfaceChoice()),
                                 other.assignment().map(Assignment::interfaceChoice).stream())
@@ -242,8 +241,11 @@ final class VipRules {
         if (vip == null || !assignedUnder(vip, c.grant())) {
             return state.refuse(RefusalCause.NOT_ASSIGNED);
         }
-        boolean known = vip.lastTransition().flatMap(Transition::timing).isPresent();
-        return known ? state.acceptUnchanged() : ClusterState.accept(state.withVip(vip.withTiming(c.timing())));
+        if (vip.lastTransition().flatMap(Transition::timing).isPresent()) {
+            return state.acceptUnchanged();
+        }
+        Vip timed = vip.withTiming(c.timing());
+        return ClusterState.accept(state.withVip(ReplayRules.timingClaims(state.level()) ? timed.withClaim() : timed));
     }
 
     static Applied recordClaim(ClusterState state, Command.RecordClaim c) {

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.control;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -16,6 +17,7 @@ import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
+import dev.quorumvip.agent.net.rest.HttpLimits;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
@@ -48,8 +50,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +69,6 @@ abstract class AgentControlPlane implements ControlPlane {
     private final LeaseTiming timing;
     final Waiter waiter;
 
-    /** Below feature level 4, it keeps at least this agent's own conditional changes from overtaking each other. */
-    private final Lock checking = new ReentrantLock();
-
     /** @param timing the times of this node's leases */
     AgentControlPlane(Consensus consensus, LeaseTiming timing, Waiter waiter) {
         this.consensus = consensus;
@@ -81,11 +78,11 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /**
-     * The cluster's feature level; empty if a leader of 0.1.0 was asked.
+     * The cluster's feature level.
      *
      * @throws ClusterUnavailableException if neither this node's replica nor the leader can tell
      */
-    abstract Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException;
+    abstract FeatureLevelStatus featureLevel() throws ClusterUnavailableException;
 
     /**
      * Accepts an instruction to found or join a cluster. Returns the refusal, or empty once the instruction is on
@@ -132,7 +129,7 @@ abstract class AgentControlPlane implements ControlPlane {
                     "no majority of the voters answers. Changes are possible again when a majority is back");
         }
         WriteConditions conditions = WriteConditions.of(expected);
-        if (confirmed && !conditions.areMetBy(present.vips(), List.of())) {
+        if (confirmed && !conditions.areMetBy(present.vips())) {
             throw conditions.notMet();
         }
         for (String name : changes.delete()) {
@@ -141,8 +138,7 @@ abstract class AgentControlPlane implements ControlPlane {
                 throw ClusterUnavailableException.cannotDeny("virtual IP", name);
             }
         }
-        FeatureLevelStatus level = featureLevel().orElse(null);
-        Command.Transaction transaction = ChangeSetCheck.transaction(changes, present.vips(), level, dryRun);
+        Command.Transaction transaction = ChangeSetCheck.transaction(changes, present.vips());
         Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(conditions, transaction);
         if (refusal.isPresent()) {
             throw new ConflictException("set", ProblemReason.CONFLICT, notApplied(refusal.get()));
@@ -193,9 +189,9 @@ abstract class AgentControlPlane implements ControlPlane {
         if (definition.laterFields().isEmpty()) {
             return;
         }
-        FeatureLevelStatus cluster = featureLevel().orElse(null);
+        FeatureLevelStatus cluster = featureLevel();
         for (LaterField field : definition.laterFields()) {
-            if (cluster == null || cluster.level() < field.level().value()) {
+            if (cluster.level() < field.level().value()) {
                 throw new ConflictException(
                         prefix + field.name(), ProblemReason.FEATURE_LEVEL, FeatureLevelText.refusal(field, cluster));
             }
@@ -224,7 +220,7 @@ abstract class AgentControlPlane implements ControlPlane {
                                 + (definition.addresses().stream()
                                                 .anyMatch(
                                                         address -> address.ip().isLinkLocalAddress())
-                                        ? ". To share a link-local address, the two virtual IPs must specify different interfaces. Sharing requires feature level 3"
+                                        ? ". To share a link-local address, the two virtual IPs must specify different interfaces"
                                         : ""));
             }
             default -> OtherRefusals.conflict("name", cause);
@@ -312,6 +308,20 @@ abstract class AgentControlPlane implements ControlPlane {
                     case ALWAYS -> new Command.KeepEven(together);
                     case NEVER -> new Command.KeepEven(0);
                 }));
+    }
+
+    @Override
+    public void finishUpgrade() throws ClusterUnavailableException, ConflictException {
+        FeatureLevelStatus cluster = featureLevel();
+        if (cluster.level() >= FeatureLevel.NEWEST.value()) {
+            return;
+        }
+        Optional<String> obstacle = FeatureLevelText.obstacle(FeatureLevel.NEWEST, cluster);
+        if (obstacle.isPresent()) {
+            throw new ConflictException(
+                    "featureLevel", ProblemReason.FEATURE_LEVEL, "the upgrade is not complete. " + obstacle.get());
+        }
+        acceptedOrElse(propose(new Command.RaiseLevel(FeatureLevel.NEWEST)));
     }
 
     @Override
@@ -422,37 +432,11 @@ abstract class AgentControlPlane implements ControlPlane {
         if (conditions.isEmpty()) {
             return propose(command);
         }
-        Command guarded = conditions.guard(command);
-        if (featureLevel()
-                .filter(cluster -> cluster.level() >= guarded.neededLevel().value())
-                .isEmpty()) {
-            return checkAndPropose(conditions, command);
-        }
-        Optional<RefusalCause> refusal = propose(guarded);
+        Optional<RefusalCause> refusal = propose(conditions.guard(command));
         if (refusal.equals(Optional.of(RefusalCause.NOT_AS_EXPECTED))) {
             throw conditions.notMet();
         }
         return refusal;
-    }
-
-    /** A change through another agent can still come between the check and the commit. */
-    private Optional<RefusalCause> checkAndPropose(WriteConditions conditions, Command command)
-            throws ClusterUnavailableException, ConflictException {
-        try {
-            checking.lockInterruptibly();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterUnavailableException("the request was cancelled: try again");
-        }
-        try {
-            View view = freshView();
-            if (!conditions.areMetBy(view.vips(), view.members())) {
-                throw conditions.notMet();
-            }
-            return propose(command);
-        } finally {
-            checking.unlock();
-        }
     }
 
     /** Commits one command. Returns the reason if the log refuses it. */
@@ -479,9 +463,11 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     private Outcome commit(Command command) throws InterruptedException, ExecutionException, TimeoutException {
-        long deadline = System.nanoTime() + PATIENCE.plus(slowDiskAllowance()).toNanos();
+        Duration extra = HttpLimits.extraTime();
+        long deadline = System.nanoTime()
+                + PATIENCE.plus(slowDiskAllowance()).plus(extra).toNanos();
         consensus.awaitStart(PATIENCE.dividedBy(2));
-        CompletableFuture<Outcome> proposed = proposals.propose(command);
+        CompletableFuture<Outcome> proposed = proposals.propose(command, extra);
         try {
             return waiter.get(proposed, Duration.ofNanos(deadline - System.nanoTime()));
         } finally {

@@ -1,10 +1,8 @@
 package dev.quorumvip.agent.net.control;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.VipDefinition;
-import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.VipChangeSet;
@@ -12,15 +10,12 @@ import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
-import dev.quorumvip.agent.status.FeatureLevelText;
-import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Checks a change set against the cluster's VIPs, in the same way for a dry run and a real one. It needs no copy of the log. */
 final class ChangeSetCheck {
@@ -29,14 +24,8 @@ final class ChangeSetCheck {
 
     private ChangeSetCheck() {}
 
-    /**
-     * The command that makes the changes.
-     *
-     * @param cluster null if the leader has no feature levels
-     */
-    static Command.Transaction transaction(
-            VipChangeSet changes, List<VipStatus> vips, @Nullable FeatureLevelStatus cluster, boolean dryRun)
-            throws ControlPlaneException {
+    /** The command that makes the changes. */
+    static Command.Transaction transaction(VipChangeSet changes, List<VipStatus> vips) throws ControlPlaneException {
         Map<String, VipDefinition> present = new HashMap<>();
         for (VipStatus vip : vips) {
             // A VIP that is being deleted keeps its addresses until its holder has released them.
@@ -44,27 +33,22 @@ final class ChangeSetCheck {
                 present.put(vip.name(), definition);
             }
         }
-        FeatureLevel level = cluster == null ? FeatureLevel.FIRST : new FeatureLevel(cluster.level());
-        VipChangeSet.Refusal refusal = changes.refusal(present, level).orElse(null);
+        VipChangeSet.Refusal refusal = changes.refusal(present).orElse(null);
         if (refusal != null) {
-            throw explain(refusal, cluster);
+            throw explain(refusal);
         }
         Command.Transaction transaction = changes.transaction(present);
         if (LogCodec.encodeEntry(List.of(transaction)).length > MOST_BYTES) {
             throw new InvalidRequestException(
                     "set", ProblemReason.INVALID_VALUE, "the request has too many changes: send fewer at a time");
         }
-        if (!dryRun && !level.covers(transaction.neededLevel())) {
-            throw needsLevel("set", "apply", cluster);
-        }
         return transaction;
     }
 
-    private static ControlPlaneException explain(VipChangeSet.Refusal refusal, @Nullable FeatureLevelStatus cluster) {
+    private static ControlPlaneException explain(VipChangeSet.Refusal refusal) {
         String vip = refusal.vip();
         return switch (refusal.cause()) {
             case UNKNOWN_VIP -> new UnknownNameException("virtual IP", vip);
-            case LEVEL_TOO_LOW -> needsLevel(vip + ".name", "rename", cluster);
             case OWNED, STALE_OWNER ->
                 new ConflictException(
                         vip + ".owner",
@@ -78,12 +62,5 @@ final class ChangeSetCheck {
                         ProblemReason.ADDRESS_IN_USE,
                         "another virtual IP already uses one of these addresses. To rename a virtual IP, delete the old name in the same step (--prune). To move an address, first remove it from the other virtual IP");
         };
-    }
-
-    private static ConflictException needsLevel(String field, String feature, @Nullable FeatureLevelStatus cluster) {
-        return new ConflictException(
-                field,
-                ProblemReason.FEATURE_LEVEL,
-                FeatureLevelText.refusal(new LaterField(feature, FeatureLevel.THIRD), cluster));
     }
 }

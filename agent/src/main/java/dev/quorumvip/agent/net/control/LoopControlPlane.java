@@ -177,13 +177,10 @@ public final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException {
-        Optional<FeatureLevelStatus> own = waiter.orElse(loop.ask(report::ownFeatureLevel), Optional::empty);
-        if (own.isPresent()) {
-            return own;
-        }
-        return Optional.ofNullable(
-                views.fromLeader().orElseThrow(LoopControlPlane::cannotTell).featureLevel());
+    FeatureLevelStatus featureLevel() throws ClusterUnavailableException {
+        return waiter.orElse(loop.ask(report::ownFeatureLevel), Optional::<FeatureLevelStatus>empty)
+                .or(() -> views.fromLeader().map(View::featureLevel))
+                .orElseThrow(LoopControlPlane::cannotTell);
     }
 
     @Override

@@ -14,7 +14,7 @@ final class OtherRefusals {
         return switch (cause) {
             case NOT_FOUNDED -> "the cluster has not been created yet";
             case LEVEL_TOO_LOW ->
-                "the change needs a higher feature level than the cluster has. Upgrade all members, and try again";
+                "the change needs a higher feature level than the cluster has. Upgrade all members, then run 'quorumvip finish-upgrade'";
             default ->
                 "the cluster refused the change ("
                         + cause.name().toLowerCase(Locale.ROOT).replace('_', ' ') + "). Nothing was changed";

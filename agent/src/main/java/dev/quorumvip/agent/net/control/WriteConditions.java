@@ -4,7 +4,6 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectLabels;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.net.rest.ConflictException;
-import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipStatus;
 import java.util.ArrayList;
@@ -13,10 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The preconditions of a REST request. From feature level 4, the state machine checks them atomically with the change. Below
- * that, the log cannot carry conditions, and the agent compares them with the leader's view.
- */
+/** The preconditions of a REST request. The state machine checks them atomically with the change. */
 record WriteConditions(List<ExpectVip> vips, Optional<ExpectLabels> labels) {
     static WriteConditions of(List<ExpectVip> vips) {
         return new WriteConditions(vips, Optional.empty());
@@ -34,16 +30,12 @@ record WriteConditions(List<ExpectVip> vips, Optional<ExpectLabels> labels) {
         return new Command.Transaction(commands);
     }
 
-    boolean areMetBy(List<VipStatus> present, List<MemberStatus> members) {
+    /** Checks the conditions on VIPs without the log, for a dry run. */
+    boolean areMetBy(List<VipStatus> present) {
         Map<String, Long> revisions = present.stream()
                 .filter(vip -> !vip.beingDeleted())
                 .collect(Collectors.toMap(VipStatus::name, VipStatus::revision));
-        return vips.stream().allMatch(expected -> expected.isMetBy(Optional.ofNullable(revisions.get(expected.vip()))))
-                && labels.stream()
-                        .allMatch(expected -> members.stream()
-                                .anyMatch(
-                                        member -> member.id() == expected.node().value()
-                                                && member.labels().equals(expected.labels())));
+        return vips.stream().allMatch(expected -> expected.isMetBy(Optional.ofNullable(revisions.get(expected.vip()))));
     }
 
     ConflictException notMet() {

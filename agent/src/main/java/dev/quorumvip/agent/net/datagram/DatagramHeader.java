@@ -14,8 +14,8 @@ import javax.crypto.spec.GCMParameterSpec;
  *  0  magic "QVIP"
  *  4  format version, 1
  *  5  sender's node id
- * 13  boot: how often an agent has started on the sender's data directory
- * 21  counter: the number of the datagram since that start, from 1
+ * 13  boot: a number that increases with each start of the sender's agent
+ * 21  counter: increases by one with each datagram of that start
  * 29  the message, encrypted with AES-GCM, then the tag of 16 bytes
  * </pre>
  */

@@ -10,7 +10,7 @@ import javax.crypto.spec.HKDFParameterSpec;
 
 /**
  * The keys with which datagrams are sealed: one AES-256 key for each boot of each sender, derived from the cluster's
- * secret with HKDF-SHA256 (RFC 5869). The counter of datagrams starts with each boot, so no nonce is used twice with
+ * secret with HKDF-SHA256 (RFC 5869). Each datagram of a boot has its own counter, so no nonce is used twice with
  * one key.
  *
  * <p>Safe for use by several threads.

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.datagram;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.MessageCodec;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.net.datagram.Opening.Dropped;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Checks and decrypts sealed datagrams, and accepts each only once.
  *
  * <ul>
- *   <li>After a datagram of a sender's newer boot, those of its older boots are refused.
+ *   <li>After a datagram of a sender's newer boot, those of its older boots are refused. Only a disk's history
+ *       passes, because a node whose disk and clock were rolled back must learn of that.
  *   <li>After a datagram was accepted, others with the same counter are refused.
  *   <li>A datagram that is not authentic changes nothing.
  *   <li>While a member is heard at the address that the log has for it, its datagrams from other addresses are refused.
@@ -145,9 +147,7 @@ public final class Opener {
             sender = null;
         }
         if (sender != null && header.boot() < sender.boot()) {
-            return new Dropped(
-                    DropReason.OLD_BOOT,
-                    "the datagram has boot number " + header.boot() + ", but the sender's newest is " + sender.boot());
+            return openOldBoot(header, sender, datagram);
         }
         if (sender == null || header.boot() > sender.boot()) {
             sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
@@ -173,10 +173,26 @@ public final class Opener {
         if (more > 0) {
             heardWith.put(from, sender.keys());
         }
+        return decode(header, plain);
+    }
+
+    private Opening openOldBoot(DatagramHeader header, Sender newest, byte[] datagram) {
+        byte[] plain = decrypt(header, newest.keys().of(header.sender(), header.boot()), datagram);
+        if (plain != null
+                && decode(header, plain) instanceof Opened opened
+                && opened.message() instanceof Message.Recovery.History) {
+            return opened;
+        }
+        return new Dropped(
+                DropReason.OLD_BOOT,
+                "the datagram has boot number " + header.boot() + ", but the sender's newest is " + newest.boot());
+    }
+
+    private static Opening decode(DatagramHeader header, byte[] plain) {
         try {
-            return new Opened(id, header.boot(), header.counter(), MessageCodec.decode(plain));
+            return new Opened(header.sender(), header.boot(), header.counter(), MessageCodec.decode(plain));
         } catch (PacketFormatException e) {
-            return new Dropped(DropReason.MALFORMED, "from " + id + ": " + e.getMessage());
+            return new Dropped(DropReason.MALFORMED, "from " + header.sender() + ": " + e.getMessage());
         }
     }
 

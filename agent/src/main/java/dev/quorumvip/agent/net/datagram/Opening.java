@@ -9,8 +9,8 @@ public sealed interface Opening {
      * It is authentic and was not received before.
      *
      * @param sender the node that sealed it, which does not depend on the address it came from
-     * @param boot how often an agent had started on the sender's data directory
-     * @param counter the number of the datagram since that start
+     * @param boot the number of the start of the sender's agent
+     * @param counter increases with each datagram of that start
      */
     record Opened(NodeId sender, long boot, long counter, Message message) implements Opening {}
 

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.protocol.MessageCodec;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 
@@ -20,16 +21,16 @@ public final class Sealer {
 
     /**
      * @param sender this node
-     * @param boot how often an agent has started on this node's data directory, including this start, from 1. It must
-     *     be on disk already: if a number is used twice, other agents refuse the datagrams, and the encryption is
-     *     broken
+     * @param boot the number of this start, from 1. It must be on disk already, because other agents refuse lower numbers
+     * @param random chooses the first counter. So nonces differ even if a rollback of the disk repeats a boot number
      */
-    public Sealer(DatagramKeys keys, NodeId sender, long boot) {
+    public Sealer(DatagramKeys keys, NodeId sender, long boot, RandomGenerator random) {
         if (boot < 1) {
             throw new IllegalArgumentException("boot " + boot + " is below 1");
         }
         this.sender = sender;
         this.boot = boot;
+        this.counter = random.nextLong(Long.MAX_VALUE / 2);
         this.keys = keys;
         this.own = keys.of(sender, boot);
         this.cipher = DatagramHeader.newCipher();

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.net.datagram.Opening.Dropped;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.PeerProblems;
+import dev.quorumvip.log.RepeatLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
@@ -76,7 +77,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     /** One byte more than the longest valid datagram, so that a longer one can be recognised. */
     private final ByteBuffer incoming = ByteBuffer.allocateDirect(DatagramHeader.MAX_DATAGRAM_BYTES + 1);
 
-    private final DropLog dropLog = new DropLog(log);
+    private final RepeatLimit dropLines = new RepeatLimit(System::nanoTime);
     private final PeerProblems problems;
     private long nextNoticeNanos;
 
@@ -270,7 +271,15 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
             }
             case Dropped dropped -> {
                 counters.dropped(dropped.reason());
-                dropLog.dropped(dropped, from, receivedNanos);
+                // Limited before the line is built, and by reason alone: a flood from any senders must cost little.
+                dropLines
+                        .admit("", dropped.reason().name(), "")
+                        .ifPresent(suppressed -> log.atWarn()
+                                .addKeyValue("reason", dropped.reason())
+                                .addKeyValue("node", from)
+                                .addKeyValue("detail", dropped.detail())
+                                .addKeyValue("more", suppressed)
+                                .log("datagram dropped; {}", dropped.reason().advice()));
                 if (dropped.reason() == DropReason.BAD_SEAL) {
                     otherSecret(from, datagram.length, receivedNanos);
                 }

@@ -9,7 +9,7 @@ interface AccessPolicy {
     /** What a request needs. Each level includes those before it. */
     enum Level {
         PROBES,
-        /** Reading, without the headers of health checks. */
+        /** Reading, without the possible credentials of health checks. */
         READ_PUBLIC,
         READ,
         ALL

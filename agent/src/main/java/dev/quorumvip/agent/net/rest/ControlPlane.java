@@ -88,6 +88,13 @@ public interface ControlPlane extends Probes {
     void rebalance(RebalancePolicy policy, int together) throws ClusterUnavailableException;
 
     /**
+     * Ends the downgrade window: raises the feature level to the newest one, unless it is there already.
+     *
+     * @throws ConflictException if a member does not answer or runs an older release
+     */
+    void finishUpgrade() throws ClusterUnavailableException, ConflictException;
+
+    /**
      * Deletes a VIP.
      *
      * @return false if there was none with this name

@@ -40,7 +40,7 @@ record Dispatcher(
             try {
                 response = answer(exchange, client);
                 if (client.level() == AccessPolicy.Level.READ_PUBLIC) {
-                    response = HiddenHeaders.in(response);
+                    response = Redaction.in(response);
                 }
             } catch (RuntimeException | Error e) {
                 log.atError()
@@ -96,7 +96,9 @@ record Dispatcher(
                                         body,
                                         exchange.getRequestURI().getRawQuery(),
                                         exchange.getRequestHeaders().getFirst("Last-Event-ID"),
-                                        Preconditions.of(exchange.getRequestHeaders())));
+                                        Preconditions.of(exchange.getRequestHeaders())),
+                                HttpLimits.extraTime(
+                                        exchange.getRequestHeaders().getFirst("Prefer")));
             }
         };
     }

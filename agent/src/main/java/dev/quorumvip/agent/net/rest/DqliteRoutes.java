@@ -1,11 +1,18 @@
 package dev.quorumvip.agent.net.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.net.rest.Operation.Body;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.DqliteStatus;
 import dev.quorumvip.api.DqliteVip;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.VipStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +20,9 @@ import java.util.Optional;
 /** The routes of dqlite-vip, in its format. It has a single VIP, which here is the one named {@value DqliteVip#NAME}. */
 record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedReads shared) {
     private static final String VIP = "vip";
+
+    /** An attempt fails only if another client's change succeeds meanwhile. */
+    private static final int ATTEMPTS = 50;
 
     void addTo(Router router) {
         shared.addTo(
@@ -68,8 +78,36 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
         if (vip.isEmpty()) {
             return delete(request);
         }
-        plane.putVip(DqliteVip.NAME, validator.definition(VIP, vip), false, Optional.empty());
-        return Response.json(202, Accepted.OK);
+        VipDefinition plain = validator.definition(VIP, vip);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                setAddress(plain);
+                return Response.json(202, Accepted.OK);
+            } catch (ConflictException e) {
+                if (e.reason() != ProblemReason.PRECONDITION_FAILED || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Replaces the address that {@code GET /vip} shows. Other addresses and all settings stay. */
+    private void setAddress(VipDefinition plain) throws ControlPlaneException {
+        Optional<VipStatus> present = plane.vip(DqliteVip.NAME).filter(vip -> !vip.beingDeleted());
+        VipDefinition wanted = plain;
+        // With the owner copied, the change would pass for the owner's.
+        if (present.isPresent() && present.get().spec().owner() == null) {
+            VipAddress first = plain.addresses().getFirst();
+            ObjectNode spec = (ObjectNode) Json.tree(present.get().spec());
+            ArrayNode addresses = spec.putArray("addresses").add(first.toString());
+            present.get().addresses().stream()
+                    .skip(1)
+                    .filter(other -> !VipAddress.parse(other).ip().equals(first.ip()))
+                    .forEach(addresses::add);
+            wanted = validator.definition(DqliteVip.NAME, spec);
+        }
+        long revision = present.map(VipStatus::revision).orElse(0L);
+        plane.putVip(DqliteVip.NAME, wanted, false, Optional.of(Command.ExpectVip.at(DqliteVip.NAME, revision)));
     }
 
     /**

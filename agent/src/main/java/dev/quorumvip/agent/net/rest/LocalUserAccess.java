@@ -1,10 +1,9 @@
 package dev.quorumvip.agent.net.rest;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.quorumvip.agent.linux.netlink.SocketOwners;
+import dev.quorumvip.agent.linux.connection.LocalClients;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
@@ -14,8 +13,11 @@ import java.util.function.LongPredicate;
  */
 record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard browsers) implements AccessPolicy {
     private static final String ONLY_ADMINS =
-            "changes are allowed only from the agent's own machine, and only for root, "
-                    + "the agent's user and the group quorumvip (http-access: admins)";
+            "changes are allowed only from the agent's own machine, and only for root, the user who started the agent "
+                    + "and the group quorumvip (http-access: admins)";
+    private static final String OTHER_CLIENTS =
+            "Run the command on the agent's machine or in its container, give the client a certificate (tls-cert-file), "
+                    + "or allow every client with 'http-access: anyone'";
 
     @Override
     public Access accessOf(HttpExchange exchange) {
@@ -23,22 +25,30 @@ record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard brow
         if (reads && administrators.isEmpty()) {
             return new Access(Level.ALL, "anyone", "");
         }
-        OptionalLong uid = OptionalLong.empty();
-        String unknown = "this connection does not come from a local process";
-        try {
-            uid = SocketOwners.of(exchange.getRemoteAddress(), exchange.getLocalAddress());
-        } catch (IOException e) {
-            unknown = String.valueOf(e.getMessage());
+        if (AccessPolicy.needed(
+                        exchange.getRequestMethod(), exchange.getRequestURI().getRawPath())
+                == Level.PROBES) {
+            return new Access(Level.READ_PUBLIC, "anyone", "");
         }
-        String client = uid.isPresent() ? "uid " + uid.getAsLong() : "unknown user";
+        long uid;
+        try {
+            uid = LocalClients.uid(exchange.getRemoteAddress(), exchange.getLocalAddress());
+        } catch (IOException e) {
+            return new Access(
+                    administrators.isEmpty() ? Level.ALL : Level.READ_PUBLIC,
+                    "unknown user",
+                    ONLY_ADMINS + ". Your user is unknown, because " + e.getMessage() + ". " + OTHER_CLIENTS);
+        }
+        String client = "uid " + uid;
         if (administrators.isEmpty()) {
             return new Access(Level.ALL, client, "");
         }
-        if (uid.isEmpty() || !administrators.get().test(uid.getAsLong())) {
-            String why = uid.isEmpty()
-                    ? "Your user is unknown: " + unknown
-                    : "You are " + client + ". Use sudo, or join the group";
-            return new Access(Level.READ_PUBLIC, client, ONLY_ADMINS + ". " + why);
+        if (!administrators.get().test(uid)) {
+            return new Access(
+                    Level.READ_PUBLIC,
+                    client,
+                    ONLY_ADMINS + ". You are " + client + ". Use sudo, or join the group: "
+                            + "'groupadd -f quorumvip && usermod -aG quorumvip NAME'");
         }
         // By DNS rebinding, a page could read with the rights of the administrator who runs the browser.
         return new Access(

@@ -118,8 +118,8 @@ public final class RestServer implements AutoCloseable {
                         tls.<AccessPolicy>map(CertificateAccess::new)
                                 .orElseGet(() -> new LocalUserAccess(administrators, browsers)),
                         browsers,
-                        new CallLimiter("read", HttpLimits.CALLS, handling),
-                        new CallLimiter("change", HttpLimits.CALLS, handling),
+                        new CallLimiter(CallLimiter.Kind.READ, HttpLimits.CALLS, handling),
+                        new CallLimiter(CallLimiter.Kind.CHANGE, HttpLimits.CALLS, handling),
                         streams,
                         new BodyLimiter(HttpLimits.UNREAD_BYTES),
                         writes));

@@ -167,8 +167,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                                 "POST",
                                 "/v1/apply",
                                 "apply",
-                                "Create, replace, rename and delete virtual IPs in one transaction. Requires feature level 3, "
-                                        + "except for a dry run")
+                                "Create, replace, rename and delete virtual IPs in one transaction")
                         .body(ApplyRequest.class)
                         .replies(200, Accepted.class, "The dry run found no problems")
                         .commits()
@@ -186,6 +185,15 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
     }
 
     private void addMemberRoutes(Router router) {
+        router.add(
+                new Operation(
+                                "POST",
+                                "/v1/finish-upgrade",
+                                "finishUpgrade",
+                                "Raise the feature level now. This enables new features, and makes a downgrade impossible")
+                        .commits()
+                        .errors(409),
+                change(request -> plane.finishUpgrade()));
         router.add(
                 new Operation("GET", "/v1/members", "members", "List all members")
                         .replies(200, MemberList.class, "The members"),

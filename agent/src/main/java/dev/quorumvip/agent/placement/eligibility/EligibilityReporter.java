@@ -80,6 +80,7 @@ public final class EligibilityReporter {
     private Set<String> nowhere = Set.of();
     private Map<String, InabilityReason> unadvertised = Map.of();
     private Map<String, InabilityReason> unrehearsed = Map.of();
+    private Map<String, InabilityReason> unfiltered = Map.of();
     private long newest;
     private long sequence;
 
@@ -174,6 +175,14 @@ public final class EligibilityReporter {
         }
     }
 
+    /** Sets the VIPs whose port filter is not in the kernel: {@code UNCHECKED} while it is being written. */
+    public void cannotFilter(Map<String, InabilityReason> now) {
+        if (!now.equals(unfiltered)) {
+            unfiltered = now;
+            changed();
+        }
+    }
+
     /** Records a health change, including when the checks started to fail. */
     public void healthChanged(VipChange change) {
         failingSince.remove(change.vip());
@@ -236,7 +245,9 @@ public final class EligibilityReporter {
     private void changed() {
         if (sequence > 0
                 || !unrehearsed.isEmpty()
-                || definitions.values().stream().anyMatch(d -> d.definition().needsEligibility())) {
+                || definitions.values().stream()
+                        .map(Defined::definition)
+                        .anyMatch(d -> d.needsEligibility() || !d.ports().isEmpty())) {
             List<Inability> inabilities = new ArrayList<>();
             definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
             voters.tell(++sequence, newest, inabilities);
@@ -282,12 +293,17 @@ public final class EligibilityReporter {
         if (nowhere.contains(name)) {
             return Optional.of(InabilityReason.NO_INTERFACE);
         }
+        Optional<InabilityReason> filter = Optional.ofNullable(unfiltered.get(name));
+        if (filter.filter(why -> why != InabilityReason.UNCHECKED).isPresent()) {
+            return filter;
+        }
         Optional<InabilityReason> rehearsed = Optional.ofNullable(unrehearsed.get(name));
         if (rehearsed.filter(why -> why != InabilityReason.CANNOT_ANNOUNCE).isPresent()) {
             return rehearsed;
         }
         return switch (health(name)) {
-            case PASSING -> Optional.ofNullable(unadvertised.get(name)).or(() -> rehearsed);
+            case PASSING ->
+                Optional.ofNullable(unadvertised.get(name)).or(() -> filter).or(() -> rehearsed);
             case UNKNOWN ->
                 Optional.ofNullable(unadvertised.get(name))
                         .filter(why -> why != InabilityReason.PROVIDER_FAILING)

@@ -182,13 +182,14 @@ public final class ClusterBootstrap {
                 askedLevelAt = OptionalLong.of(loop.now());
                 outbox.send(from, new Message.LevelReply(ask.clusterId(), 0, ask.level(), FeatureLevel.NEWEST, false));
             }
+            case Message.Probe probe -> heardCluster(List.of(probe.replyTo()));
             case Message.InCluster other -> heardCluster(List.of(from));
             case Message.Join join -> outbox.send(join.address(), new JoinAnswers(join).notInCluster());
         }
     }
 
     private void heardCluster(List<ClusterAddress> members) {
-        if (!contacts.containsAll(members)) {
+        if (members.stream().anyMatch(member -> !member.equals(address) && !contacts.contains(member))) {
             LOG.atInfo().addKeyValue("members", members).log("a cluster already exists: asking to join it");
         }
         founding = null;

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.founding;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
@@ -37,10 +38,15 @@ public final class FirstEntries {
         this.vips = vips;
     }
 
-    /** Proposes what is missing, until it is in the log. */
+    /**
+     * Proposes what is missing, until it is in the log. An existing log gets no second {@code found}, which the previous release
+     * might not read. Raising the level to the base does no harm there, and still makes this node's replica catch up.
+     */
     public void propose() {
-        propose(List.of(found), outcomes -> {
-            boolean accepted = outcomes.getFirst().accepted();
+        Command raise = new Command.RaiseLevel(FeatureLevel.BASE);
+        boolean exists = consensus.applied().state().founded();
+        propose(exists ? List.of(raise) : List.of(found, raise), outcomes -> {
+            boolean accepted = !exists && outcomes.getFirst().accepted();
             if (accepted) {
                 founder = true;
                 LOG.atInfo().addKeyValue("cluster", found.clusterId()).log("cluster founded");
@@ -53,8 +59,7 @@ public final class FirstEntries {
 
     /**
      * Whether there never was a VIP. Only the leader's replica is complete enough to tell. A node that has just founded
-     * the cluster continues all the same: a definition may have to wait some seconds for the feature level that it
-     * needs, and another node may lead by then.
+     * the cluster continues all the same, because another node may lead by the time it tries again.
      */
     private boolean nobodyHasSetAny() {
         return (founder || consensus.leadership().leading())

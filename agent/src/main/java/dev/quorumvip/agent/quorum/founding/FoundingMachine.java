@@ -11,6 +11,7 @@ import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent;
 import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Persisted;
 import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Received;
 import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Tick;
+import dev.quorumvip.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -289,7 +290,11 @@ public final class FoundingMachine {
 
     private void giveUp(long now) {
         proposal = null;
-        long range = Math.max(BACK_OFF.toNanos() << Math.min(failedBallots++, 4), 6 * writeNanos);
+        long range = Math.max(
+                new Backoff(BACK_OFF, BACK_OFF.multipliedBy(16))
+                        .doubled(failedBallots++)
+                        .toNanos(),
+                6 * writeNanos);
         postponeBallot(now + random.nextLong(range));
     }
 

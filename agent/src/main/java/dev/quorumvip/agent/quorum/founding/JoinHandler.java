@@ -42,17 +42,8 @@ public final class JoinHandler {
      */
     static final int MOST_MEMBERS = 200;
 
-    /**
-     * After this many unanswered requests for its feature level, a node counts as one of 0.1.0, which does
-     * not know the request. A joining node asks four times a second.
-     */
-    private static final int MAX_LEVEL_REQUESTS = 4;
-
     /** Requests to join that come closer together have waited on this machine, and so may the answer. */
     private static final Duration BETWEEN_LEVEL_REQUESTS = Duration.ofMillis(200);
-
-    /** If a node did not ask to join for this long, it may have restarted with another release, and is asked again. */
-    private static final Duration FORGET_AFTER = Duration.ofSeconds(1);
 
     /** A node that still asks this long after it was first answered does not get the answers. */
     private static final Duration DEAF_AFTER = Duration.ofSeconds(3);
@@ -73,8 +64,8 @@ public final class JoinHandler {
     /** A joining node that asks again although it was answered. */
     private record Answered(Message.Join join, long firstAt, long lastAt) {}
 
-    /** A joining node, and how often it was asked for its feature level. */
-    private record Unanswered(Message.Join join, int times, long atNanos) {}
+    /** A joining node, and when it was asked for its feature level. */
+    private record Unanswered(Message.Join join, long atNanos) {}
 
     /**
      * For each joining node that had an earlier identity: the end of this voter's promise to that identity's session
@@ -115,28 +106,16 @@ public final class JoinHandler {
 
     /**
      * A node asks to become a member. It asks again until it is answered, so one proposal at a time is enough.
-     *
-     * <p>After the cluster's feature level has risen, a joining node is first asked for its own. Agents of 0.1.0
-     * do not answer that.
+     * It is first asked for its feature level.
      */
     public void handle(Message.Join join) {
-        FeatureLevel level = clusterLevel.get();
-        if (level.equals(FeatureLevel.FIRST)) {
-            admit(join);
-            return;
-        }
         long now = loop.now();
-        Unanswered before = asked.getOrDefault(join.node(), new Unanswered(join, 0, now - FORGET_AFTER.toNanos()));
-        long since = now - before.atNanos();
-        if (since < BETWEEN_LEVEL_REQUESTS.toNanos()) {
+        Unanswered before = asked.get(join.node());
+        if (before != null && now - before.atNanos() < BETWEEN_LEVEL_REQUESTS.toNanos()) {
             return;
         }
-        int times = since < FORGET_AFTER.toNanos() ? before.times() : 0;
-        if (times >= MAX_LEVEL_REQUESTS) {
-            outbox.send(join.address(), new JoinAnswers(join).tooOld(level, FeatureLevel.FIRST));
-        }
-        asked.put(join.node(), new Unanswered(join, times + 1, now));
-        outbox.send(join.address(), new Message.AskLevel(clusterId, level));
+        asked.put(join.node(), new Unanswered(join, now));
+        outbox.send(join.address(), new Message.AskLevel(clusterId, clusterLevel.get()));
         answered(join);
     }
 
@@ -248,7 +227,6 @@ public final class JoinHandler {
                                 .addKeyValue("name", join.name())
                                 .addKeyValue("address", join.address())
                                 .log("node joined the cluster");
-                        answered(join);
                         yield new Message.JoinReply(
                                 join.node(),
                                 JoinVerdict.ACCEPTED,
@@ -259,5 +237,10 @@ public final class JoinHandler {
                     case Outcome.Refused(RefusalCause cause) -> new JoinAnswers(join).refusedByLog(cause);
                 };
         outbox.send(join.address(), reply);
+        if (outcome.equals(Optional.of(new Outcome.Refused(RefusalCause.MEMBER_REMOVED)))) {
+            // The refusal is only text. With the voters, a former spare tries to open a session, and so learns of its
+            // removal.
+            outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
+        }
     }
 }

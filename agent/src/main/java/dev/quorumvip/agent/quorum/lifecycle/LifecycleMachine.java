@@ -22,8 +22,8 @@ import dev.quorumvip.agent.quorum.reach.PeerStates;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RetirementNotices;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +43,11 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Without a record of a cluster, {@link ClusterBootstrap} looks for one or founds one.
- *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts.
+ *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts, after the {@link UpgradeGate}.
  *   <li>When the voters are known too, the {@link RunningMember} takes over.
  *   <li>When the cluster removes this node, it releases all VIPs and records the removal.
  *   <li>When a recovery replaces the cluster, it does the same; {@link NodeRecovery} keeps the record.
+ *   <li>When its disk proves to be rolled back ({@link RollbackWatch}), it releases all VIPs and restarts as a new node.
  * </ol>
  *
  * <p>All methods but {@link #resume} run on the agent's loop.
@@ -55,11 +57,13 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-    /** How often to retry a rename: another node may free the name, or the feature level may rise. */
+    /** How often to retry a rename: another node may free the name. */
     private static final Duration NAME_AGAIN = Duration.ofSeconds(10);
 
     /** How long the leader has to remove the peer of a former voter before that peer restarts by itself. */
     private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
+
+    private static final Duration REPORT_AGAIN = Duration.ofMillis(500);
 
     private final NodeParts parts;
     private final NodeSettings config;
@@ -71,8 +75,12 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private final ClusterBootstrap joining;
     private final InstructionHandler instructions;
     private final NodeRecovery recovery;
+    private final UpgradeGate gate;
     private final PeerStates peers = new PeerStates();
+    private final StartGate startGate;
+    private final RollbackRecovery rollbackRecovery;
 
+    private @Nullable RollbackWatch rollbacks;
     private @Nullable Membership membership;
     private volatile @Nullable M cluster;
     private Optional<VoterSet> votersHeard = Optional.empty();
@@ -91,6 +99,9 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         this.address = parts.address();
         this.loop = parts.loop();
         this.recovery = new NodeRecovery(parts, config, host, this);
+        this.gate = new UpgradeGate(parts, recovery, () -> !stopping && !removed, this::gateOpened);
+        this.startGate = new StartGate(loop);
+        this.rollbackRecovery = new RollbackRecovery(parts, host, recovery);
         this.joining = new ClusterBootstrap(
                 parts.self(),
                 config.name(),
@@ -126,7 +137,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     public void resume() {
         host.membership().ifPresent(known -> {
             membership = known;
+            startGate.close();
             removed = recovery.protocol().retires(known.clusterId());
+            if (host.hasPassedUpgradeGate() || foundingDelay().isPresent()) {
+                gate.skip();
+            }
             if (!removed && foundingDelay().isEmpty()) {
                 startRaft(known);
             }
@@ -138,8 +153,13 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return recovery.pending().filter(NextNode::founds).map(next -> Duration.ofNanos(next.waitNanos()));
     }
 
+    private void gateOpened() {
+        startRaft(Objects.requireNonNull(membership));
+        votersHeard.ifPresent(this::settleIn);
+    }
+
     private void startRaft(Membership now) {
-        if (removed) {
+        if (removed || !gate.isOpen()) {
             return;
         }
         // Only the first peer of the founder initializes a log. Its record names no other members until there are other
@@ -151,21 +171,22 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             if (founds) {
                 proposeFirstEntries(now);
             }
-            recovery.protocol().watchOutages();
+            startGate.whenOpen(recovery.protocol()::watchOutages);
             consensusMoved();
         });
     }
 
     private void proposeFirstEntries(Membership now) {
-        Command.Found found =
-                new Command.Found(now.clusterId(), parts.self(), config.name(), address, recovery.numberFloor());
-        // A recovered cluster starts with the VIPs of the lost cluster, not with those in the configuration.
-        new FirstEntries(
-                        loop,
-                        parts.consensus(),
-                        found,
-                        recovery.isRecovered(now.clusterId()) ? new TreeMap<>() : config.foundingVips())
-                .propose();
+        // A recovered cluster gets the level and the VIPs of the lost cluster, not the VIPs in the configuration.
+        boolean recovered = recovery.isRecovered(now.clusterId());
+        Command.Found found = new Command.Found(
+                now.clusterId(),
+                parts.self(),
+                config.name(),
+                address,
+                recovery.numberFloor(),
+                recovered ? Optional.empty() : Optional.of(FeatureLevel.NEWEST));
+        new FirstEntries(loop, parts.consensus(), found, recovered ? new TreeMap<>() : config.foundingVips()).propose();
     }
 
     private void stopRaft() {
@@ -181,10 +202,16 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             logReplacement();
         } else if (known != null) {
             foundingDelay().ifPresent(delay -> loop.after(delay, () -> startRaft(Objects.requireNonNull(membership))));
+            gate.await(known.clusterId(), contacts(known));
+            watchRollbacks(known).resume(contacts(known));
             lookForVoters(contacts(known));
         } else if (recovery.pending().isPresent()) {
             joining.join(List.of(
                     recovery.protocol().record().orElseThrow().successor().founder()));
+        } else if (predecessorsRollback().isPresent()) {
+            RollbackRecord rollback = predecessorsRollback().get();
+            joining.join(rollback.contacts());
+            reportUntilAdmitted(rollback);
         } else if (config.awaitFounding()) {
             instructions.resume();
         } else if (!config.initialPeers().isEmpty()) {
@@ -196,6 +223,24 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         }
     }
 
+    private RollbackWatch watchRollbacks(Membership known) {
+        RollbackWatch watch = new RollbackWatch(known.clusterId(), random.nextLong(), parts, host, this, startGate);
+        rollbacks = watch;
+        return watch;
+    }
+
+    private Optional<RollbackRecord> predecessorsRollback() {
+        return host.rollback().filter(known -> host.former().equals(Optional.of(new NodeId(known.node()))));
+    }
+
+    /** Only one member is told, so that only one recovers the cluster if that is necessary. */
+    private void reportUntilAdmitted(RollbackRecord rollback) {
+        if (membership == null && !stopping) {
+            parts.outbox().send(rollback.contacts().getFirst(), new Message.Recovery.RolledBack(rollback.clusterId()));
+            loop.after(REPORT_AGAIN, () -> reportUntilAdmitted(rollback));
+        }
+    }
+
     /** Creates the state machine for founding a cluster with these peers, restoring this node's earlier promises. */
     private FoundingMachine founding(List<ClusterAddress> peers) {
         return new FoundingMachine(parts.self(), address, peers, host.foundingPromise(), random);
@@ -203,6 +248,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     /** See {@link InstructionHandler#instruct}. */
     public CompletableFuture<Optional<Denial>> instruct(Instruction instruction) {
+        if (instruction instanceof Instruction.Join(List<ClusterAddress> members) && membership != null && !removed) {
+            // The voters that this node knows may all be gone. Members answer with the current ones.
+            members.forEach(member -> parts.outbox().send(member, new Message.Founding.Hello(parts.self(), address)));
+        }
         return instructions.instruct(instruction, standing());
     }
 
@@ -218,6 +267,9 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     public void received(NodeId sender, ClusterAddress from, Message message) {
+        if (rollbacks != null && !removed && !sender.equals(parts.self())) {
+            rollbacks.received(sender, from, message);
+        }
         if (message instanceof Message.AskState(UUID asking)) {
             parts.outbox().send(from, new Message.StateReply(stateFor(asking)));
             return;
@@ -227,11 +279,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         } else if (sender.equals(parts.self()) || recovery.protocol().received(sender, from, message) || removed) {
             return;
         }
-        Membership known = membership;
-        if (message instanceof Message.AskLevel ask
-                && (known == null || known.clusterId().equals(ask.clusterId()))) {
-            host.levelSeen(ask.level());
+        if (!gate.isOpen() && message instanceof Message.InCluster inside) {
+            gate.received(from, inside);
         }
+        Membership known = membership;
         if (known == null) {
             joining.received(sender, from, message);
             return;
@@ -253,6 +304,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                                         known.clusterId(), member.session().voters()));
             case Message.Join early -> {}
             case Message.Founding early -> {}
+            case Message.Recovery.RolledBack(UUID clusterId)
+            when clusterId.equals(known.clusterId()) -> rollbackRecovery.reported(from);
             case Message.Recovery _, Message.AskState _, Message.StateReply _ -> {}
         }
     }
@@ -271,13 +324,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         return cluster == null || !raftRuns ? PeerState.STARTING : PeerState.MEMBER;
     }
 
-    /**
-     * Asks the agent at an address for its state, if this cluster's feature level allows it. Returns true if the agent has not
-     * been asked recently.
-     */
-    public boolean askState(ClusterAddress peer, int level) {
+    /** Asks the agent at an address for its state. Returns true if the agent has not been asked recently. */
+    public boolean askState(ClusterAddress peer) {
         Membership known = membership;
-        if (known == null || removed || level < FeatureLevel.FOURTH.value()) {
+        if (known == null || removed) {
             return false;
         }
         boolean first = !peers.wasAsked(peer, loop.now());
@@ -311,7 +361,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                         stopped.completeExceptionally(failure);
                     }
                 }));
-        return stopped;
+        RollbackWatch watch = Objects.requireNonNull(rollbacks);
+        return stopped.thenCompose(done -> watch.stop());
     }
 
     /**
@@ -342,7 +393,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     /** Why this member cannot commit changes; empty if it can, or if it has not surveyed the other members yet. */
     public Optional<Outage> outage() {
-        return recovery.protocol().outage();
+        return recovery.protocol().outage().filter(any -> gate.obstacle().isEmpty());
     }
 
     private void logReplacement() {
@@ -355,18 +406,40 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     /** Removes all VIPs and stops voting, after a recovery has replaced this node's cluster. */
     void retire() {
+        stopActing();
+        if (!config.awaitFounding()
+                && recovery.protocol().record().flatMap(RecoveryRecord::next).isEmpty()) {
+            logReplacement();
+        }
+    }
+
+    /** Gives up this node at once. The agent restarts as a new node, which asks {@code witness} and the voters for admission. */
+    void rolledBack(ClusterAddress witness, RollbackWatch.Evidence evidence) {
+        Membership known = Objects.requireNonNull(membership);
+        if (removed) {
+            return;
+        }
+        stopActing();
+        LOG.atWarn()
+                .addKeyValue("reason", evidence)
+                .addKeyValue("address", witness)
+                .log("this node's data directory was rolled back to an earlier state: rejoining as a new member");
+        List<ClusterAddress> contacts = Stream.concat(Stream.of(witness), contacts(known).stream())
+                .distinct()
+                .toList();
+        host.write(new RollbackRecord(parts.self().value(), known.clusterId(), contacts), host::restart);
+    }
+
+    private void stopActing() {
+        // First, so that the member's callback does not record a removal.
+        removed = true;
         M member = cluster;
         Membership known = membership;
         if (member != null && known != null) {
             member.received(parts.self(), address, RetirementNotices.removal(known.clusterId(), parts.self(), address));
         }
-        removed = true;
         joining.stop();
         stopRaft();
-        if (!config.awaitFounding()
-                && recovery.protocol().record().flatMap(RecoveryRecord::next).isEmpty()) {
-            logReplacement();
-        }
     }
 
     boolean isRemoved() {
@@ -402,6 +475,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return Optional.of(new Diagnostic.Removed());
         } else if (cluster != null) {
             return Optional.empty();
+        } else if (gate.obstacle().isPresent()) {
+            return gate.obstacle();
+        } else if (!startGate.awaited().isEmpty()) {
+            return Optional.of(Diagnostic.Awaits.MEMBERS);
         }
         return Optional.of(foundingDelay().isPresent() ? Diagnostic.Awaits.OLD_LEASES : joining.waitingFor());
     }
@@ -421,6 +498,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     @Override
     public void found(UUID clusterId) {
+        gate.skip();
         belong(new Membership(clusterId, List.of(address.toString()), 1, false));
     }
 
@@ -431,6 +509,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return false;
         }
         votersHeard = Optional.of(voters);
+        gate.learn(voters);
         if (membership == null) {
             belong(new Membership(clusterId, contacts(voters), 1, false));
         } else {
@@ -441,8 +520,10 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private void belong(Membership now) {
         membership = now;
+        watchRollbacks(now).start();
         parts.journal().membership(now, () -> {
             LOG.atInfo().addKeyValue("cluster", now.clusterId()).log("this node belongs to a cluster");
+            gate.await(now.clusterId(), contacts(now));
             startRaft(now);
             votersHeard.ifPresentOrElse(this::settleIn, () -> lookForVoters(List.of()));
         });
@@ -468,10 +549,14 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private void settleIn(VoterSet voters) {
         Membership known = membership;
-        if (cluster != null || known == null || stopping || removed) {
+        if (cluster != null || known == null || stopping || removed || !gate.isOpen()) {
             return;
         }
         joining.stop();
+        if (!startGate.isOpen()) {
+            startGate.whenOpen(() -> settleIn(voters));
+            return;
+        }
         M inside = wiring.newMember(known.clusterId(), voters, this);
         cluster = inside;
         voterSetLearned(voters);
@@ -507,6 +592,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             // Without an answer, the sender would blame a firewall.
             case Message.Probe probe ->
                 parts.outbox().send(probe.replyTo(), new Message.ProbeReply(probe.clusterId(), raftRuns));
+            case Message.Close _, Message.Settle _ when !startGate.isOpen() -> {}
             case Message.Close close ->
                 parts.leaseVoter()
                         .close(
@@ -612,8 +698,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return;
         }
         removed = true;
-        // A static Pod is not recreated when its Node returns, and its machine must vote again.
-        boolean startsAgain = config.awaitFounding() && MemberLabels.isSet(parts.labels(), MemberLabels.CONTROL_PLANE);
+        // Its controller decides whether the new node joins.
+        boolean startsAgain = config.awaitFounding();
         if (!startsAgain) {
             LOG.error(
                     "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");
@@ -625,6 +711,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                         host.restart();
                     }
                 });
+    }
+
+    @Override
+    public void rolledBack(ClusterAddress witness) {
+        rolledBack(witness, RollbackWatch.Evidence.LATER_SESSION);
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
@@ -21,6 +22,12 @@ public interface NodeHost {
     /** The recovery record that was on disk at startup. */
     Optional<RecoveryRecord> recovery();
 
+    /** The generations that were on disk at startup. */
+    Generations generations();
+
+    /** The last rollback of this data directory. */
+    Optional<RollbackRecord> rollback();
+
     /** The node that ran in this data directory before, if it belonged to a cluster. */
     Optional<NodeId> former();
 
@@ -32,8 +39,17 @@ public interface NodeHost {
     /** The longest promise that this node has ever given as a voter. */
     long longestPromiseNanos();
 
+    /** Whether a Raft peer of this node has been started behind the {@link UpgradeGate}. It saves reading the log at each start. */
+    boolean hasPassedUpgradeGate();
+
     /** Writes the record, after all earlier ones. Runs {@code then} once it is on disk. */
     void write(RecoveryRecord record, Runnable then);
+
+    /** Likewise. */
+    void write(Generations record, Runnable then);
+
+    /** Likewise. */
+    void write(RollbackRecord record, Runnable then);
 
     /** Saves the state of a replica that is about to be deleted. */
     void saveDefinitions(UUID clusterId, Applied applied);
@@ -57,9 +73,6 @@ public interface NodeHost {
     boolean raftPortsAreOpen();
 
     SurveyProbes probes();
-
-    /** Records that the cluster has at least this feature level. */
-    void levelSeen(FeatureLevel level);
 
     UUID newClusterId();
 

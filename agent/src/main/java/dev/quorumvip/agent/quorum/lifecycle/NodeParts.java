@@ -7,6 +7,7 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.SortedMap;
 
 /** The parts of an agent that its {@link LifecycleMachine} uses. */
@@ -16,6 +17,8 @@ public interface NodeParts {
     ClusterAddress address();
 
     AgentLoop loop();
+
+    InstantSource wallClock();
 
     Outbox outbox();
 

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -155,10 +154,9 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
         return host.probes();
     }
 
-    /** Whatever the feature level is: a node that has lost its log does not know it, and an older agent drops the request. */
     @Override
     public void askState(ClusterAddress member) {
-        var unused = node.askState(member, FeatureLevel.FOURTH.value());
+        var unused = node.askState(member);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -17,6 +18,9 @@ public interface RunningMember {
 
         /** The cluster has removed this node permanently. */
         void removed();
+
+        /** That voter's log has a later session of this node than this node's disk. The node must stop immediately. */
+        void rolledBack(ClusterAddress witness);
 
         /** The cluster knows a different node by this id. The agent must exit, and must not be restarted. */
         void notThisNode(String why);
@@ -36,6 +40,9 @@ public interface RunningMember {
     void consensusMoved();
 
     SessionClient session();
+
+    /** The feature level that every member supports, as far as this node knows. */
+    FeatureLevel level();
 
     /** Removes and releases all VIPs. Completes when the releases are committed. */
     CompletableFuture<Void> stop();

@@ -3,15 +3,23 @@ package dev.quorumvip.agent.quorum.lifecycle;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import java.util.List;
 import java.util.Optional;
 
 /** The node state stored in a data directory. It determines whether that node is resumed when the agent starts. */
-public record StoredNode(NodeId id, Optional<Membership> membership, Optional<RecoveryRecord> recovery) {
+public record StoredNode(
+        NodeId id,
+        Optional<Membership> membership,
+        Optional<RecoveryRecord> recovery,
+        Optional<RollbackRecord> rollback) {
     /** The reason to start a new node in this directory; empty if this one is still needed. */
     public Optional<String> whyOver(boolean awaitFounding) {
         if (handsOver()) {
             return Optional.of("'quorumvip recover' is moving this node to a new cluster");
+        }
+        if (rollback.filter(known -> known.node() == id.value()).isPresent()) {
+            return Optional.of("the data directory was rolled back to an earlier state");
         }
         if (awaitFounding && isReplaced()) {
             return Optional.of("the cluster was recovered on another machine");

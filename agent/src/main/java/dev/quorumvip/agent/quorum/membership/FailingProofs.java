@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The members that should not vote if another can: they cannot write, or are too distant from most of the possible holders. */
+/** The members that should not vote if another can: they cannot write, get no log, or are too distant from most holders. */
 final class FailingProofs {
     /** A voter keeps its vote for this long, so that one stalled write or a short congestion moves nothing. */
     private static final Duration LASTING = Duration.ofSeconds(30);
@@ -25,7 +25,9 @@ final class FailingProofs {
         boolean anyDistant = proofs.reported().keySet().stream()
                 .anyMatch(node -> !proofs.distantFrom(node).isEmpty());
         Set<NodeId> failing = state.members().keySet().stream()
-                .filter(node -> proofs.cannotWrite(node) || (anyDistant && proofs.isDistant(node, holders)))
+                .filter(node -> proofs.cannotWrite(node)
+                        || proofs.withoutLog().contains(node)
+                        || (anyDistant && proofs.isDistant(node, holders)))
                 .collect(Collectors.toSet());
         since.keySet().retainAll(failing);
         failing.forEach(node -> since.putIfAbsent(node, now));

@@ -15,7 +15,6 @@ import dev.quorumvip.api.LaggingMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,18 +41,21 @@ public final class FeatureLevels {
             Consensus consensus,
             NodeTable peers,
             Duration liveSpan,
-            Duration downgradeWindow,
-            BooleanSupplier restarted) {
+            Duration downgradeWindow) {
         this.self = self;
         this.loop = loop;
         this.outbox = outbox;
         this.consensus = consensus;
         this.peers = peers;
         this.liveSpan = liveSpan;
-        this.watch = new LevelWatch(self, downgradeWindow, restarted);
+        this.watch = new LevelWatch(self, downgradeWindow);
     }
 
     public void tick(ClusterState state, boolean leading) {
+        if (leading && !proposing && state.founded() && !state.level().covers(FeatureLevel.BASE)) {
+            // Waits for no silent member, because nothing else can be committed before.
+            raise(FeatureLevel.BASE);
+        }
         if (!state.isVoter(self)) {
             return;
         }
@@ -94,19 +96,12 @@ public final class FeatureLevels {
         return watch.tooOld(state, loop.now());
     }
 
-    /** Whether all members that run are known to read {@code level}, though the cluster's may not have risen yet. */
-    public boolean allRead(ClusterState state, FeatureLevel level) {
-        return state.level().covers(level)
-                || watch.lacking(state, level, live(loop.now())).stream()
-                        .noneMatch(each -> each.why() == LevelWatch.Hindrance.OLDER);
-    }
-
     /** The level, and the members that keep it from rising. */
     public FeatureLevelStatus status(ClusterState state) {
         long now = loop.now();
         // After the level has risen, silent members do not matter any more, but members with an older release do.
         boolean risen = state.level().covers(FeatureLevel.NEWEST);
-        List<LaggingMember> lagging = watch.seenLacking(state, FeatureLevel.NEWEST, live(now), now).stream()
+        List<LaggingMember> lagging = watch.lacking(state, live(now)).stream()
                 .filter(each -> !risen || each.why() == LevelWatch.Hindrance.OLDER)
                 .map(each -> new LaggingMember(each.member().name(), each.why().name()))
                 .toList();

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds, on the leader, the nodes whose link loses many datagrams (docs/adr/0034-cut-and-slow-links.md).
+ * Finds, on the leader, the nodes whose link loses many datagrams (docs/adr/0015-partial-failures.md).
  *
  * <p>It counts gaps in the round numbers of a node's renewals, and of its acks to the leader. So a late datagram is no loss,
  * and an outage counts once, however long it is.

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.quorum.membership;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -49,7 +48,6 @@ public final class MembershipController {
     private final Consensus consensus;
     private final NodeTable peers;
     private final LeaseVoter ownVoter;
-    private final FeatureLevels levels;
     private final StoppingNodes stopping;
     private final SuccessorChooser successors;
     private final Duration liveSpan;
@@ -74,7 +72,6 @@ public final class MembershipController {
             Consensus consensus,
             NodeTable peers,
             LeaseVoter ownVoter,
-            FeatureLevels levels,
             SuccessorChooser successors,
             Duration liveSpan,
             VoterRules voterRules,
@@ -85,7 +82,6 @@ public final class MembershipController {
         this.consensus = consensus;
         this.peers = peers;
         this.ownVoter = ownVoter;
-        this.levels = levels;
         this.stopping = new StoppingNodes(peers);
         this.successors = successors;
         this.liveSpan = liveSpan;
@@ -202,10 +198,7 @@ public final class MembershipController {
         raft.remove(self);
         Duration halfALease = liveSpan.dividedBy(4);
         boolean leasesWouldExpire = consensus.slowestSync().multipliedBy(3).compareTo(halfALease) > 0;
-        if (state.voters().orElseThrow().members().size() > 1
-                || raft.size() < 2
-                || !movesVotes(state)
-                || leasesWouldExpire) {
+        if (state.voters().orElseThrow().members().size() > 1 || raft.size() < 2 || leasesWouldExpire) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> sent = new CompletableFuture<>();
@@ -277,14 +270,6 @@ public final class MembershipController {
                 && state.settling().isEmpty();
     }
 
-    /**
-     * Whether votes are moved off drained and stopping members. A leader of an older release would undo the move, and cannot read
-     * the messages. Only a voter can determine this.
-     */
-    public boolean movesVotes(ClusterState state) {
-        return levels.allRead(state, FeatureLevel.THIRD);
-    }
-
     /** Whether the voters or the Raft group are being changed, or are about to be. */
     boolean changing(ClusterState state, long now) {
         Set<NodeId> raft = consensus.raftMembers().keySet();
@@ -348,14 +333,9 @@ public final class MembershipController {
                 .filter(Member::drained)
                 .map(Member::id)
                 .collect(Collectors.toSet());
-        Availability nodes = new Availability(
-                        live(now).keySet(),
-                        lost,
-                        unfit,
-                        drained.isEmpty() || movesVotes(state) ? drained : Set.of(),
-                        stopping.ifOneWaits(now))
+        Availability nodes = new Availability(live(now).keySet(), lost, unfit, drained, stopping.ifOneWaits(now))
                 .avoiding(avoided(state, now));
-        return nodes.withOnlyVoter(OnlyVote.best(state, nodes, peers, now).filter(any -> movesVotes(state)));
+        return nodes.withOnlyVoter(OnlyVote.best(state, nodes, peers, now));
     }
 
     /** The members that should not vote if a spare can vote instead. */

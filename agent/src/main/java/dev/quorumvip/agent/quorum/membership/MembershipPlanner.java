@@ -114,10 +114,18 @@ public final class MembershipPlanner {
     private static Optional<Step> changeVoters(View view, VoterSet voters) {
         return VoterPlanner.next(view.state, view.nodes, view.self, view.raft.keySet(), view.rules)
                 .or(() -> replaceRetiredSet(view, voters))
+                .filter(change -> !leavesOnlyUnheardVoter(view, voters, change))
                 .map(change -> switch (change) {
                     case VoterPlanner.Change.Remove(NodeId node) -> propose(view, voters, voters.without(node));
                     case VoterPlanner.Change.Add(NodeId node) -> add(view, voters, node);
                 });
+    }
+
+    /** A voter that failed during the last change still counts as live for a moment. With the only vote, it would end the cluster. */
+    private static boolean leavesOnlyUnheardVoter(View view, VoterSet voters, VoterPlanner.Change change) {
+        return change instanceof VoterPlanner.Change.Remove(NodeId removed)
+                && voters.members().size() == 2
+                && voters.without(removed).members().keySet().stream().noneMatch(view.recent::contains);
     }
 
     /** A single voter has retired its set for a change that did not commit. No lease is renewed until there is another set. */

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.quorum.membership.Tolerance.Cause;
 import dev.quorumvip.agent.quorum.membership.Tolerance.Limit;
 import dev.quorumvip.agent.quorum.nodes.NodeTable;
+import dev.quorumvip.retry.Backoff;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -113,11 +114,7 @@ final class OnlyVote {
 
     private Duration waitFor(NodeId node) {
         int before = moves.getOrDefault(node, 0);
-        if (before == 0) {
-            return FIRST_WAIT;
-        }
-        Duration doubled = SECOND_WAIT.multipliedBy(1L << Math.min(before - 1, 10));
-        return doubled.compareTo(LONGEST_WAIT) < 0 ? doubled : LONGEST_WAIT;
+        return before == 0 ? FIRST_WAIT : new Backoff(SECOND_WAIT, LONGEST_WAIT).doubled(before - 1);
     }
 
     /** The failure tolerance while the only voter waits to give its vote to {@code successor}. */

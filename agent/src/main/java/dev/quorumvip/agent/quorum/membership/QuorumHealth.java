@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Calculates how many failures the cluster survives. After them it must still have a majority of the voters, a majority of
  * the Raft group, enough former voters to settle the last change, and a member that can hold VIPs. Only members
- * count that are known to reach each other, and whose rehearsals pass.
+ * count that are known to reach each other, whose rehearsals pass, and whose log follows.
  *
  * @param raft the members of the Raft group
  * @param live members that answer
@@ -44,6 +44,7 @@ record QuorumHealth(
     Tolerance tolerance() {
         Set<NodeId> healthy = connected();
         healthy.removeIf(proofs::cannotWrite);
+        healthy.removeAll(proofs.withoutLog());
         Tolerance atBest = tolerance(healthy);
         boolean unknown = healthy.removeIf(
                 node -> ports.untested().contains(node) || proofs.missing().contains(node));
@@ -130,6 +131,9 @@ record QuorumHealth(
                         limit(Cause.SILENT, staying(mayVote.and(m -> !live.contains(m.id())))),
                         limit(Cause.STOPPING, staying(mayVote.and(m -> stopping.contains(m.id())))),
                         limit(Cause.DISK, staying(mayVote.and(m -> proofs.cannotWrite(m.id())))),
+                        limit(
+                                Cause.WITHOUT_LOG,
+                                staying(m -> proofs.withoutLog().contains(m.id()) && isConnected(m.id()))),
                         // A port test takes a very long round trip for a blocked port.
                         limit(
                                 Cause.DISTANT,
@@ -140,6 +144,11 @@ record QuorumHealth(
                 .filter(limit -> !limit.nodes().isEmpty())
                 .findFirst()
                 .orElseGet(() -> limit(Cause.UNEXPLAINED, List.of()));
+    }
+
+    /** A blocked port stops the log too, and is the better explanation. */
+    private boolean isConnected(NodeId node) {
+        return connected().contains(node);
     }
 
     private List<NodeId> staying(Predicate<Member> which) {

@@ -69,10 +69,12 @@ public final class SuccessorChooser {
         this.eligibleSpan = eligibleSpan;
     }
 
-    /** A node that is stopping or cannot write is no successor, because another election would follow. */
+    /** A node that is stopping, cannot write or lacks the log is no successor, because another election would follow. */
     public Successors at(ClusterState state, long now) {
         Set<NodeId> able = peers.eligible(eligibleSpan, now).stream()
-                .filter(node -> !applies(passedOverUntil, node, now) && !peers.cannotWrite(node, now))
+                .filter(node -> !applies(passedOverUntil, node, now)
+                        && !peers.cannotWrite(node, now)
+                        && !peers.lacksLog(node, now))
                 .collect(Collectors.toSet());
         Set<NodeId> secondChoice = able.stream()
                 .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now) || losses.isLossy(node))
@@ -87,7 +89,9 @@ public final class SuccessorChooser {
     /** On the leader: a voter has answered. Returns whether it should lead instead. That may be a witness too. */
     public boolean hearsMore(NodeId voter, CloseReply reply, long now) {
         Duration needed = applies(avoidedUntil, voter, now) ? TAKES_TURN : HEARS_MORE;
-        return refusedFor(voter, reply, now) >= needed.toNanos() && !applies(passedOverUntil, voter, now);
+        return refusedFor(voter, reply, now) >= needed.toNanos()
+                && !applies(passedOverUntil, voter, now)
+                && !peers.lacksLog(voter, now);
     }
 
     /** On the leader: whether its own link may be the one that loses datagrams. */

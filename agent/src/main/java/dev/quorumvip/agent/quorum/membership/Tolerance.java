@@ -37,6 +37,8 @@ public record Tolerance(int failures, boolean changing, Optional<Limit> limit) {
         BLOCKED,
         /** The nodes cannot write to their disks. */
         DISK,
+        /** The nodes vote, but do not receive the log. */
+        WITHOUT_LOG,
         /** The nodes' votes arrive too late for a failover. */
         DISTANT,
         DRAINED,

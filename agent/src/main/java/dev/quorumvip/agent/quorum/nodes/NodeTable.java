@@ -1,13 +1,6 @@
 package dev.quorumvip.agent.quorum.nodes;
 
-import static dev.quorumvip.agent.quorum.nodes.ReportKind.ABILITIES;
-import static dev.quorumvip.agent.quorum.nodes.ReportKind.FINDINGS;
-import static dev.quorumvip.agent.quorum.nodes.ReportKind.PORTS;
-import static dev.quorumvip.agent.quorum.nodes.ReportKind.SEGMENTS;
-import static dev.quorumvip.agent.quorum.nodes.ReportKind.STRAYS;
-
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -41,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +53,6 @@ public final class NodeTable {
     private final Duration lease;
     private final Map<NodeId, Row> rows = new HashMap<>();
     private final Map<String, Map<NodeId, SegmentHistory>> segments = new HashMap<>();
-    private FeatureLevel level = FeatureLevel.FIRST;
 
     private record Report<T>(T content, long epoch, long atNanos) {}
 
@@ -70,6 +63,7 @@ public final class NodeTable {
         private @Nullable Report<AbilityReport> newestAbilities;
         private @Nullable Report<Unreachable> ports;
         private @Nullable Report<Proof> proof;
+        private @Nullable Report<LogLag> lag;
         private final Map<InetAddress, Report<Stray>> strays = new HashMap<>();
         private final SortedMap<Integer, Report<Finding>> findings = new TreeMap<>();
     }
@@ -81,7 +75,6 @@ public final class NodeTable {
 
     /** Call after each log entry. */
     public void observe(ClusterState state) {
-        level = state.level();
         Set<NodeId> removed = state.removed();
         rows.keySet().removeIf(removed::contains);
         segments.values().forEach(nodes -> nodes.keySet().removeIf(removed::contains));
@@ -127,9 +120,7 @@ public final class NodeTable {
                 yield false;
             }
             case Strays page -> {
-                row.strays
-                        .values()
-                        .removeIf(stray -> valid(row, stray, STRAYS, now).isEmpty());
+                row.strays.values().removeIf(stray -> valid(row, stray, now).isEmpty());
                 page.strays()
                         .forEach(stray -> row.strays.put(stray.address().ip(), new Report<>(stray, row.epoch, now)));
                 yield false;
@@ -147,8 +138,8 @@ public final class NodeTable {
      * Stores a page. The previous report stays in effect until all pages have arrived. Returns true if a new report took effect.
      */
     private boolean store(Row row, Abilities page, long now) {
-        Optional<AbilityReport> former = valid(row, row.abilities, ABILITIES, now);
-        AbilityReport next = valid(row, row.newestAbilities, ABILITIES, now)
+        Optional<AbilityReport> former = valid(row, row.abilities, now);
+        AbilityReport next = valid(row, row.newestAbilities, now)
                 .filter(begun -> begun.sequence() >= page.sequence())
                 .orElseGet(() -> new AbilityReport(page.sequence(), page.upTo()));
         if (next.sequence() > page.sequence()) {
@@ -189,21 +180,38 @@ public final class NodeTable {
         row.ports = new Report<>(report, row.epoch, now);
     }
 
+    /**
+     * Compares the log index in a voter's ack with this node's.
+     *
+     * @param sync how long a sync takes on the slowest disk of the Raft peers
+     */
+    public void acknowledged(NodeId voter, long theirIndex, long ownIndex, Duration sync, long now) {
+        find(voter)
+                .ifPresent(row -> row.lag = theirIndex >= ownIndex
+                        ? null
+                        : new Report<>(
+                                valid(row, row.lag, now)
+                                        .map(lag -> lag.next(theirIndex, sync, now))
+                                        .orElseGet(() -> LogLag.first(theirIndex, sync, now)),
+                                row.epoch,
+                                now));
+    }
+
     private Row row(SessionId session) {
         Row row = rows.computeIfAbsent(session.node(), first -> new Row());
         row.epoch = Math.max(row.epoch, session.epoch());
         return row;
     }
 
-    private <T> Optional<T> valid(Row row, @Nullable Report<T> report, ReportKind kind, long now) {
-        return report != null && report.epoch == row.epoch && kind.isValid(now - report.atNanos, level)
+    private <T> Optional<T> valid(Row row, @Nullable Report<T> report, long now) {
+        return report != null && report.epoch == row.epoch && now - report.atNanos < ReportKind.LIFETIME.toNanos()
                 ? Optional.of(report.content)
                 : Optional.empty();
     }
 
     private boolean isValid(NodeId node, SegmentHistory history, long now) {
         return find(node).filter(row -> row.epoch == history.epoch()).isPresent()
-                && SEGMENTS.isValid(now - history.atNanos(), level);
+                && now - history.atNanos() < ReportKind.LIFETIME.toNanos();
     }
 
     private Optional<Row> find(NodeId node) {
@@ -268,12 +276,12 @@ public final class NodeTable {
     }
 
     public Optional<AbilityReport> abilities(NodeId node, long now) {
-        return find(node).flatMap(row -> valid(row, row.abilities, ABILITIES, now));
+        return find(node).flatMap(row -> valid(row, row.abilities, now));
     }
 
     /** The results of the node's rehearsals, as it reported them last. */
     public Optional<Proof> proof(NodeId node, long now) {
-        return find(node).flatMap(row -> valid(row, row.proof, ReportKind.PROOFS, now));
+        return find(node).flatMap(row -> valid(row, row.proof, now));
     }
 
     /** How long ago all of the node's rehearsals had passed. */
@@ -288,13 +296,33 @@ public final class NodeTable {
         return proof(node, now).filter(proof -> !proof.disk().isWritable()).isPresent();
     }
 
+    /** Whether the node acknowledges renewals as a voter, but its log has stopped following. */
+    public boolean lacksLog(NodeId node, long now) {
+        return lags(node, LogLag.STALLED, now);
+    }
+
+    /** Whether {@link #lacksLog} has held for longer than a restart takes. */
+    public boolean lacksLogForLong(NodeId node, long now) {
+        return lags(node, LogLag.LASTING, now);
+    }
+
+    private boolean lags(NodeId node, Duration span, long now) {
+        return find(node)
+                .flatMap(row -> valid(row, row.lag, now))
+                .filter(lag -> lag.hasLasted(span))
+                .isPresent();
+    }
+
     /** The proofs of these nodes. */
     public ProofResults proofs(Set<NodeId> nodes, long now) {
         Map<NodeId, Proof> reported = new HashMap<>();
         Set<NodeId> missing = new HashSet<>();
         nodes.forEach(
                 node -> proof(node, now).ifPresentOrElse(proof -> reported.put(node, proof), () -> missing.add(node)));
-        return new ProofResults(reported, level.covers(FeatureLevel.FIFTH) ? missing : Set.of());
+        return new ProofResults(
+                reported,
+                missing,
+                nodes.stream().filter(node -> lacksLog(node, now)).collect(Collectors.toSet()));
     }
 
     /** The nodes that watch or have watched a segment. */
@@ -314,13 +342,12 @@ public final class NodeTable {
 
     /** The node's report that it has this VIP address although no agent added it. */
     public Optional<Stray> stray(NodeId node, InetAddress ip, long now) {
-        return find(node).flatMap(row -> valid(row, row.strays.get(ip), STRAYS, now));
+        return find(node).flatMap(row -> valid(row, row.strays.get(ip), now));
     }
 
     public List<Finding> findings(NodeId node, long now) {
         return find(node).stream()
-                .flatMap(row ->
-                        row.findings.values().stream().flatMap(finding -> valid(row, finding, FINDINGS, now).stream()))
+                .flatMap(row -> row.findings.values().stream().flatMap(finding -> valid(row, finding, now).stream()))
                 .distinct()
                 .toList();
     }
@@ -335,14 +362,14 @@ public final class NodeTable {
 
     /**
      * Combines the nodes' port reports. A node that gets no answer at all cannot distinguish a broken link from a stopped agent.
-     * This node can, because it receives the renewals of both. Below feature level 4, nodes report only if a port is blocked.
+     * This node can, because it receives the renewals of both.
      */
     public PortResults ports(long now) {
         PortResults results = new PortResults(new ArrayList<>(), new HashSet<>());
         rows.forEach((from, row) -> {
-            Optional<Unreachable> report = valid(row, row.ports, PORTS, now);
+            Optional<Unreachable> report = valid(row, row.ports, now);
             report.ifPresent(ports -> add(from, ports, results, now));
-            if (report.isEmpty() && level.covers(FeatureLevel.FOURTH)) {
+            if (report.isEmpty()) {
                 results.untested.add(from);
             }
         });

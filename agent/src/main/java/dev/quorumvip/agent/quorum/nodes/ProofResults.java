@@ -13,9 +13,10 @@ import java.util.Set;
 /**
  * The results of several nodes' rehearsals.
  *
- * @param missing the nodes that have yet to report. Below feature level 5, no node reports and none is missed
+ * @param missing the nodes that have yet to report
+ * @param withoutLog the voters whose log has stopped following
  */
-public record ProofResults(Map<NodeId, Proof> reported, Set<NodeId> missing) {
+public record ProofResults(Map<NodeId, Proof> reported, Set<NodeId> missing, Set<NodeId> withoutLog) {
     public boolean cannotWrite(NodeId node) {
         return of(node).filter(proof -> !proof.disk().isWritable()).isPresent();
     }

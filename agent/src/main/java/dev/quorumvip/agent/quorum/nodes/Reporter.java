@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.quorum.nodes;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import java.time.Duration;
@@ -15,7 +14,6 @@ public final class Reporter {
 
     private final AgentLoop loop;
     private final Map<ReportKind, Repetition> reports = new EnumMap<>(ReportKind.class);
-    private FeatureLevel level = FeatureLevel.FIRST;
     private long epoch;
 
     public Reporter(AgentLoop loop) {
@@ -28,7 +26,7 @@ public final class Reporter {
      * @param send sends the report once
      */
     public void report(ReportKind kind, Object content, Runnable send) {
-        Repetition repetition = reports.computeIfAbsent(kind, Repetition::new);
+        Repetition repetition = reports.computeIfAbsent(kind, any -> new Repetition());
         if (!content.equals(repetition.content)) {
             repetition.content = content;
             repetition.send = send;
@@ -37,14 +35,10 @@ public final class Reporter {
         }
     }
 
-    /**
-     * Call with each renewal. Resends the reports if the session or the feature level has changed: reports expire with their
-     * session, and more voters may be able to read them at a new level.
-     */
-    public void renewing(long sessionEpoch, FeatureLevel known) {
-        if (sessionEpoch != epoch || !known.equals(level)) {
+    /** Call with each renewal. Resends the reports in a new session, because they expire with their session. */
+    public void renewing(long sessionEpoch) {
+        if (sessionEpoch != epoch) {
             epoch = sessionEpoch;
-            level = known;
             reports.values().forEach(repetition -> repetition.restartFrom(Duration.ZERO));
         }
     }
@@ -59,15 +53,10 @@ public final class Reporter {
     }
 
     private final class Repetition {
-        private final ReportKind kind;
         private final Alarm next = new Alarm(loop, this::run);
         private @Nullable Object content;
         private Runnable send = () -> {};
         private Duration pause = Duration.ZERO;
-
-        Repetition(ReportKind kind) {
-            this.kind = kind;
-        }
 
         void restartFrom(Duration lastPause) {
             pause = lastPause;
@@ -75,7 +64,7 @@ public final class Reporter {
         }
 
         void run() {
-            pause = pause.isZero() ? ReportKind.FIRST_PAUSE : kind.pauseAfter(pause, level);
+            pause = pause.isZero() ? ReportKind.FIRST_PAUSE : ReportKind.pauseAfter(pause);
             next.after(pause);
             send.run();
         }

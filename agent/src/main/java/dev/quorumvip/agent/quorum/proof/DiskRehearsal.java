@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskRehearsal {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRehearsal.class);
     private static final String FINDING = "disk";
+    private static final String RESERVE_FINDING = "disk-reserve";
 
     /** As rare as possible for flash cards, while a hung disk still shows within 30 s. */
     static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -42,8 +43,15 @@ public final class DiskRehearsal {
 
     /** How a write has ended. */
     public sealed interface Result {
-        /** @param took without the wait for earlier writes */
-        record Written(Duration took) implements Result {}
+        /**
+         * @param took without the wait for earlier writes
+         * @param onReserve whether the disk is full, apart from the space that the agent has set aside
+         */
+        record Written(Duration took, boolean onReserve) implements Result {
+            public Written(Duration took) {
+                this(took, false);
+            }
+        }
 
         /** @param error the file and the operating system's message */
         record Failed(DiskState state, String error) implements Result {}
@@ -102,16 +110,26 @@ public final class DiskRehearsal {
                 // A full or read-only disk refuses at once, so frequent tries wear nothing out. Other failures may.
                 boolean repeats = state.equals(Optional.of(failure)) && failure == DiskState.FAILING;
                 enter(failure, error);
+                useReserve(false);
                 yield repeats;
             }
-            case Result.Written(var took) -> {
+            case Result.Written(var took, var onReserve) -> {
                 lastWrite = took;
                 provenAt = Optional.of(loop.now());
                 slowWrites = sync().compareTo(SLOW_SYNC) < 0 ? 0 : Math.min(slowWrites + 1, SLOW_IN_A_ROW);
                 enter(slowWrites == SLOW_IN_A_ROW ? DiskState.SLOW : DiskState.OK, "");
+                useReserve(onReserve);
                 yield slowWrites == 0 || slowWrites == SLOW_IN_A_ROW;
             }
         };
+    }
+
+    private void useReserve(boolean used) {
+        if (used) {
+            findings.raise(RESERVE_FINDING, new MachineDiagnostic.DiskReserveInUse());
+        } else {
+            findings.clear(RESERVE_FINDING);
+        }
     }
 
     private void enter(DiskState next, String error) {

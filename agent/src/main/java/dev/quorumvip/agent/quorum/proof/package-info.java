@@ -1,4 +1,4 @@
-/** Rehearses what a failover will ask of this node, and reports the results (docs/adr/0064-rehearsed-failovers.md). */
+/** Rehearses what a failover will ask of this node, and reports the results (docs/adr/0014-node-table-and-rehearsals.md). */
 @NullMarked
 package dev.quorumvip.agent.quorum.proof;
 

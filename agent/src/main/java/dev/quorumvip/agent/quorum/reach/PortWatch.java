@@ -2,14 +2,12 @@ package dev.quorumvip.agent.quorum.reach;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.CommaList;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Ordinary traffic does not show a closed port: a stateful firewall lets in whatever looks like an answer. So a test
  * opens a new connection, and sends its datagram from a new port. A port counts as blocked only if its agent is seen to run.
- * From feature level 4, members that do not answer at all are reported too: another voter may see them run.
+ * Members that do not answer at all are reported too: another voter may see them run.
  */
 public final class PortWatch {
     private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
@@ -64,16 +62,11 @@ public final class PortWatch {
         /** The members to test, without this node. */
         Map<NodeId, ClusterAddress> targets();
 
-        /** Replaces this node's report to those voters that can read it. */
-        void report(Message.Unreachable ports, Predicate<NodeId> readers);
-
-        FeatureLevel level();
+        /** Replaces this node's report to the voters. */
+        void report(Message.Unreachable ports);
 
         /** Whether a datagram of this member has arrived just now. */
         boolean heard(NodeId node);
-
-        /** Whether all members are known to read the test's messages. */
-        boolean allRead();
 
         /** Whether this node listens on its TCP port. */
         boolean listening();
@@ -102,9 +95,6 @@ public final class PortWatch {
         /** Whether there was ever a result while its agent ran. */
         private boolean decided;
 
-        /** False while the member is not known to read the datagram. */
-        private boolean udpTested;
-
         /** Whether there was ever a result, which may be that its agent is down. */
         private boolean tested;
 
@@ -131,9 +121,6 @@ public final class PortWatch {
     private final Connector connector;
     private final Cluster cluster;
     private final Map<NodeId, Target> targets = new TreeMap<>();
-
-    /** Members that have tested this node, and so read the messages. */
-    private final Set<NodeId> testers = new HashSet<>();
 
     /** @param address this node's cluster port */
     public PortWatch(
@@ -169,8 +156,7 @@ public final class PortWatch {
         }
     }
 
-    public void probed(NodeId sender, Message.Probe probe) {
-        testers.add(sender);
+    public void probed(Message.Probe probe) {
         outbox.send(probe.replyTo(), new Message.ProbeReply(clusterId, cluster.listening()));
     }
 
@@ -208,7 +194,7 @@ public final class PortWatch {
     }
 
     private boolean isNew(NodeId node, Target target) {
-        return (!target.decided || (!target.udpTested && reads(node))) && cluster.heard(node);
+        return !target.decided && cluster.heard(node);
     }
 
     private void look() {
@@ -253,18 +239,14 @@ public final class PortWatch {
             finish(node, target);
             return;
         }
-        if (!target.answered && reads(node)) {
+        if (!target.answered) {
             outbox.sendUnsolicited(target.address, new Message.Probe(clusterId, address));
         }
         loop.after(ROUND.dividedBy(DATAGRAMS), () -> send(node, target, round, left - 1));
     }
 
-    private boolean reads(NodeId node) {
-        return testers.contains(node) || cluster.allRead();
-    }
-
     private void finishIfOpen(NodeId node, Target target) {
-        if (target.connected && (target.answered || !reads(node))) {
+        if (target.connected && target.answered) {
             finish(node, target);
         }
     }
@@ -274,17 +256,14 @@ public final class PortWatch {
         boolean runs = target.connected || (!target.starting && (target.answered || cluster.heard(node)));
         target.testing = false;
         target.tcpFailures = runs && !target.connected ? target.tcpFailures + 1 : 0;
-        target.udpFailures = runs && !target.answered && reads(node) ? target.udpFailures + 1 : 0;
+        target.udpFailures = runs && !target.answered ? target.udpFailures + 1 : 0;
         target.tcpOpen &= !target.isBlocked(Protocol.TCP);
         List<Protocol> blocked = blockedOf(target);
         boolean suspect = target.tcpFailures + target.udpFailures > 0;
         boolean conclusive = !suspect || !blocked.isEmpty();
         target.tested |= conclusive;
         target.silent = !runs && !target.answered;
-        if (runs && conclusive) {
-            target.decided = true;
-            target.udpTested = reads(node);
-        }
+        target.decided |= runs && conclusive;
         // With many members, a voter tests one a second.
         Duration pause = runs && !suspect
                 ? Duration.ofSeconds(Math.max(WHEN_OPEN.toSeconds(), targets.size()))
@@ -317,14 +296,11 @@ public final class PortWatch {
     /** A member that is not listed counts as reached, so the report waits until all are tested. */
     private void report() {
         if (targets.values().stream().allMatch(target -> target.tested)) {
-            cluster.report(
-                    new Message.Unreachable(clusterId, unreached(Protocol.TCP), unreached(Protocol.UDP)), this::reads);
+            cluster.report(new Message.Unreachable(clusterId, unreached(Protocol.TCP), unreached(Protocol.UDP)));
         }
     }
 
-    /** Voters of 0.3.0 would blame a firewall for a silent member. */
     private List<NodeId> unreached(Protocol protocol) {
-        return targetsThat(target ->
-                target.isBlocked(protocol) || (target.silent && cluster.level().covers(FeatureLevel.FOURTH)));
+        return targetsThat(target -> target.isBlocked(protocol) || target.silent);
     }
 }

@@ -53,7 +53,7 @@ public final class DefinitionRestorer {
         List<Command> settings = new ArrayList<>();
         saved.labels().ifPresent(labels -> settings.add(new Command.LabelMember(self, new TreeMap<>(labels))));
         if (founds) {
-            if (saved.level() > FeatureLevel.FIRST.value()) {
+            if (saved.level() > FeatureLevel.BASE.value()) {
                 settings.add(new Command.RaiseLevel(new FeatureLevel(saved.level())));
             }
             settings.add(new Command.KeepEven(saved.keptEven()));

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -39,6 +38,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecoveryProtocol {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryProtocol.class);
+
+    private static final int FIRST_LEVEL_WITH_RECOVERY = 3;
 
     /** A survey must finish well within the timeout of a REST request. */
     private static final int SURVEY_ROUNDS = 6;
@@ -122,7 +123,6 @@ public final class RecoveryProtocol {
     private final SilenceCheck signs;
     private final List<MemberSurvey> surveys = new ArrayList<>();
     private boolean watching;
-    private boolean wasAsked;
     private long workedAt;
 
     /** The last survey of the current outage, and the time at which a new member last started to answer. */
@@ -192,14 +192,7 @@ public final class RecoveryProtocol {
     }
 
     private void askWatched(MemberSurvey survey) {
-        // Releases before 0.3.0 would log the request as malformed, so the survey relies on their other datagrams. If
-        // another member asks, the feature level on this node's disk is probably outdated.
-        if (wasAsked
-                || host.definitions()
-                        .filter(saved -> saved.level() < FeatureLevel.THIRD.value())
-                        .isEmpty()) {
-            outbox.sendToAll(watched(survey), new Recovery.Ask(survey.clusterId()));
-        }
+        outbox.sendToAll(watched(survey), new Recovery.Ask(survey.clusterId()));
     }
 
     private List<ClusterAddress> watched(MemberSurvey survey) {
@@ -331,12 +324,18 @@ public final class RecoveryProtocol {
         if (retires(clusterId)) {
             notices.answer(sender, from, clusterId);
         } else if (host.clusterId().equals(Optional.of(clusterId)) && !host.wasRemoved()) {
-            wasAsked = true;
             // A node that has lost its log knows only the voters, but the sender may have the definitions.
             surveysOf(clusterId).forEach(survey -> survey.addMembers(List.of(from)));
             boolean quorum = works();
             SavedDefinitions own = quorum ? SavedDefinitions.none(clusterId) : definitions(clusterId);
-            outbox.send(from, new Recovery.Answer(clusterId, quorum, own.logIndex(), own.digest(), host.voters()));
+            outbox.send(
+                    from,
+                    new Recovery.Answer(
+                            clusterId,
+                            quorum,
+                            own.logIndex(),
+                            own.digest(),
+                            host.voters().or(own::voters)));
         }
     }
 
@@ -428,9 +427,10 @@ public final class RecoveryProtocol {
         }
     }
 
+    /** A lost majority may return with the release that it ran, and must then learn that it was replaced. */
     private boolean hasOlderReleases(UUID clusterId) {
         return host.clusterId().equals(Optional.of(clusterId))
-                && definitions(clusterId).level() < FeatureLevel.THIRD.value();
+                && definitions(clusterId).level() < FIRST_LEVEL_WITH_RECOVERY;
     }
 
     /** Why the surveyed cluster must not be replaced; empty if it may be. */
@@ -481,8 +481,7 @@ public final class RecoveryProtocol {
     public Optional<Denial> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
         Optional<Denial> refusal = refusalToRejoin(survey);
         if (refusal.isEmpty()) {
-            write(record.orElseThrow()
-                    .withNext(Optional.of(new NextNode(self.value(), false, 0, definitions.forItsLevel()))));
+            write(record.orElseThrow().withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
         }
         return refusal;
     }

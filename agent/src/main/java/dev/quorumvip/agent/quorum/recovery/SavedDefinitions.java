@@ -1,8 +1,9 @@
 package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
@@ -19,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,7 +81,7 @@ public record SavedDefinitions(
         }
     }
 
-    /** @param nodeId empty in a copy that was saved below feature level 4 */
+    /** @param nodeId empty in a copy from a release that did not store it */
     public record Member(
             String name,
             ClusterAddress address,
@@ -125,17 +128,6 @@ public record SavedDefinitions(
                 clusterId, 0, 1, 0, List.of(), 0, List.of(), Optional.empty(), false, Optional.empty());
     }
 
-    /** Omits the fields that 0.3.0 cannot read, as long as the cluster can be downgraded to that release. */
-    public SavedDefinitions forItsLevel() {
-        if (level >= FeatureLevel.FOURTH.value()) {
-            return this;
-        }
-        List<Member> withoutIds = members.stream()
-                .map(m -> new Member(m.name, m.address, m.voter, Optional.empty()))
-                .toList();
-        return with(logIndex, withoutIds, Optional.empty());
-    }
-
     /** Whether this is so similar to {@code other} that the copy on disk need not be rewritten. */
     public boolean hasSameContent(SavedDefinitions other) {
         return other.equals(with(other.logIndex, members, other.lastNumber))
@@ -154,6 +146,17 @@ public record SavedDefinitions(
             digest = (digest * 1_000_003 + vip.name().hashCode()) * 1_000_003 + vip.revision();
         }
         return digest;
+    }
+
+    /** The voters; empty if their ids or their version are not known. */
+    public Optional<VoterSet> voters() {
+        SortedMap<NodeId, ClusterAddress> voters = new TreeMap<>();
+        members.stream()
+                .filter(Member::voter)
+                .forEach(voter -> voter.nodeId.ifPresent(id -> voters.put(new NodeId(id), voter.address)));
+        return voters.isEmpty() || voterSetVersion == 0
+                ? Optional.empty()
+                : Optional.of(new VoterSet(new VoterSetVersion(voterSetVersion), voters));
     }
 
     /** The name of the member at that address, or the address itself if the member is unknown. */

@@ -10,6 +10,9 @@ public interface SurveyProbes {
     /** Calls back if that cluster port accepts a TCP connection. The kernel also accepts for an agent that hangs. */
     void ifAccepts(ClusterAddress member, Runnable then);
 
+    /** Calls back if that machine refuses a TCP connection to its cluster port: it is reachable, and runs no agent. */
+    void ifRefuses(ClusterAddress member, Runnable then);
+
     /** Calls back if no interface of this machine has this node's cluster address. */
     void ifOwnAddressIsLost(Runnable then);
 }

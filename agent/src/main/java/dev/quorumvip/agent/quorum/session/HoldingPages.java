@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.quorum.session;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.MessagePages;
 import dev.quorumvip.agent.model.protocol.MessagePages.Page;
@@ -12,8 +11,6 @@ import java.util.List;
  * and then only now and then: encrypting full datagrams would cause much of an agent's load.
  */
 public final class HoldingPages {
-    /** Agents of 0.1.0 forget VIPs when a page is empty. */
-    private static final FeatureLevel EMPTY_PAGES = new FeatureLevel(2);
 
     /** An empty page of several says nothing, while the only page would say that the node holds nothing. */
     private static final Page<Holding> NO_NEWS = new Page<>(2, List.of());
@@ -43,7 +40,7 @@ public final class HoldingPages {
     }
 
     /** The page for the renewal of this round. */
-    public Page<Holding> next(long round, FeatureLevel level, long now) {
+    public Page<Holding> next(long round, long now) {
         Page<Holding> page = MessagePages.holding(all, round);
         if (pagesLeft == 0 && now - listedAt >= PAUSE.toNanos()) {
             pagesLeft = page.pages();
@@ -53,6 +50,6 @@ public final class HoldingPages {
             listedAt = now;
             return page;
         }
-        return all.size() <= FEW || !level.covers(EMPTY_PAGES) ? page : NO_NEWS;
+        return all.size() <= FEW ? page : NO_NEWS;
     }
 }

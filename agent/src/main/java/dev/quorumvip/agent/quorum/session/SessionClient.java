@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *     - so many voters closed it that no majority can renew it, or
  *     - one voter closed it, and the others have had no majority for a while.
  * After the log refused the first session of this process because it knows a newer one: stop. The data directory was
- *     restored from a backup, and must not be used any more.
+ *     rolled back, and this node must not run any more.
  * After the node was removed from the cluster: stop.
  * </pre>
  *
@@ -105,7 +105,7 @@ public final class SessionClient {
 
         void voterSetLearned(VoterSet voters);
 
-        /** The log knows a newer session of this node than its disk: the data directory was restored from a backup. */
+        /** The log knows a newer session of this node than its disk: the data directory was rolled back. */
         void outlived();
 
         void removedFromCluster();

@@ -16,22 +16,20 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.Threads;
-import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
-import dev.quorumvip.agent.status.ClusterStatusReport.View;
-import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.api.ClusterEvent;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +56,7 @@ public final class RaftPeerSupervisor {
     private final AgentLoop loop;
     private final FaultHandler faults;
     private final EventLog events;
-    private final Supplier<View> view;
+    private final UnaryOperator<byte[]> answers;
 
     private final Runnable leftGroup;
     private final AgentLoop.Signal moved;
@@ -66,7 +64,7 @@ public final class RaftPeerSupervisor {
     private SortedMap<NodeId, RaftMember> voters = new TreeMap<>();
 
     /**
-     * @param view this node's own view of the cluster, served to other nodes while this node leads
+     * @param answers answers the queries of other nodes while this node leads
      * @param changed called when new log entries were applied, or the leader has changed
      * @param leftGroup called when this peer has been removed from the Raft group
      */
@@ -79,7 +77,7 @@ public final class RaftPeerSupervisor {
             SwitchedConsensus consensus,
             FaultHandler faults,
             EventLog events,
-            Supplier<View> view,
+            UnaryOperator<byte[]> answers,
             Runnable changed,
             Runnable leftGroup) {
         this.parts = parts;
@@ -91,7 +89,7 @@ public final class RaftPeerSupervisor {
         this.loop = parts.loop();
         this.faults = faults;
         this.events = events;
-        this.view = view;
+        this.answers = answers;
 
         this.leftGroup = leftGroup;
         this.moved = loop.signal(changed);
@@ -123,20 +121,11 @@ public final class RaftPeerSupervisor {
                 port.security(),
                 sockets,
                 disk);
-        LeaderAnswers answers = new LeaderAnswers(consensus, this::awaitView);
         starter.start(
-                () -> new RatisConsensus(peerConfig, new Listener(), answers::answer),
-                peer -> use(peer, membership, started));
-    }
-
-    private View awaitView() {
-        return Waiter.BLOCKING.orElse(loop.ask(view), () -> {
-            throw new IllegalStateException("the leader cannot report the cluster's state");
-        });
+                () -> new RatisConsensus(peerConfig, new Listener(), answers), peer -> use(peer, membership, started));
     }
 
     private void use(RatisConsensus peer, Membership membership, Runnable started) {
-        port.peerStarted();
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
@@ -150,7 +139,7 @@ public final class RaftPeerSupervisor {
         List<ClusterEvent> earlier = new ArrayList<>();
         try {
             long after = peer.applyEarlier(
-                    (before, now) -> earlier.addAll(ClusterEvents.between(now.index(), before, now.state())));
+                    (before, now) -> earlier.addAll(ClusterEvents.between(now.index(), now.at(), before, now.state())));
             events.earlier(after, earlier);
         } catch (IOException e) {
             if (consensus.inUse()) {
@@ -184,14 +173,12 @@ public final class RaftPeerSupervisor {
         @Override
         public void applied(ClusterState before, Consensus.Applied now) {
             moved.raise();
-            port.levelSeen(now.state().level());
-            events.append(now.index(), ClusterEvents.between(now.index(), before, now.state()));
+            events.append(now.index(), ClusterEvents.between(now.index(), now.at(), before, now.state()));
         }
 
         @Override
         public void restored(Consensus.Applied now) {
             moved.raise();
-            port.levelSeen(now.state().level());
             events.restored(now.index());
         }
 
@@ -213,6 +200,11 @@ public final class RaftPeerSupervisor {
         @Override
         public Optional<String> objection(ClusterState state, List<Command> proposal) {
             return parts.leaseVoter().objection(state, proposal);
+        }
+
+        @Override
+        public Optional<Instant> entryTime() {
+            return Optional.of(parts.wallClock().instant());
         }
     }
 }

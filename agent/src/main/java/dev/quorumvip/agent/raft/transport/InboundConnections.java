@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -21,7 +20,6 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelPromise;
 import org.apache.ratis.thirdparty.io.netty.channel.PendingWriteQueue;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,7 +136,6 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
         /** gRPC sends its settings at once. They wait here for the client's first byte. */
         private @Nullable PendingWriteQueue held;
 
-        private boolean plaintext;
         private boolean aborted;
         private int calls;
 
@@ -213,9 +210,6 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
                 context.pipeline().fireChannelRead(bytes);
                 return;
             }
-            if (plaintext && !security.acceptsPlaintext()) {
-                refuseMismatch();
-            }
             if (aborted) {
                 bytes.release();
             } else {
@@ -224,17 +218,11 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
         }
 
         private void choose(ChannelHandlerContext context, boolean tls) {
-            plaintext = !tls;
-            Optional<SslHandler> handler = tls ? security.tls(false) : Optional.empty();
-            if (handler.isPresent()) {
-                context.pipeline().addFirst(handler.get());
-            } else if (tls || !security.acceptsPlaintext()) {
-                refuseMismatch();
+            if (tls != security.hasTls()) {
+                refuse(security.mismatch(peer.getAddress()));
+            } else {
+                security.tls(false).ifPresent(context.pipeline()::addFirst);
             }
-        }
-
-        private void refuseMismatch() {
-            refuse(security.mismatch(peer.getAddress()));
         }
 
         @Override

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
@@ -67,9 +66,6 @@ public final class PeerClient implements AutoCloseable {
     /** Requests for the leader may wait long. They leave streams free for votes and entries. */
     private final Semaphore leaderRequests = new Semaphore(PeerServer.STREAMS_MAX * 3 / 4, true);
 
-    /** Whether the next connection is plaintext. Only that one is: the peer may have been upgraded when it ends. */
-    private final AtomicBoolean fallBack = new AtomicBoolean();
-
     private volatile @Nullable Link link;
     private boolean closed;
 
@@ -89,33 +85,19 @@ public final class PeerClient implements AutoCloseable {
         Deadline deadline = Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS);
         try {
             if (method != PeerMethod.ASK_LEADER) {
-                return call(method, request, deadline);
+                return link().call(method, request, deadline);
             }
             if (!leaderRequests.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IOException("too many earlier requests are still waiting for an answer");
             }
             try {
-                return call(method, request, deadline);
+                return link().call(method, request, deadline);
             } finally {
                 leaderRequests.release();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while calling " + address);
-        }
-    }
-
-    private byte[] call(PeerMethod method, byte[] request, Deadline deadline) throws IOException, InterruptedException {
-        Link first = link();
-        boolean knownPlaintext = first.plaintextPeer;
-        try {
-            return first.call(method, request, deadline);
-        } catch (IOException e) {
-            if (knownPlaintext || !first.plaintextPeer) {
-                throw e;
-            }
-            // The handshake has failed, so the request was not sent.
-            return link().call(method, request, deadline);
         }
     }
 
@@ -168,8 +150,6 @@ public final class PeerClient implements AutoCloseable {
         private final ManagedChannel channel;
         private volatile long heardNanos = createdNanos;
         private volatile boolean aborted;
-        private volatile boolean plaintextPeer;
-        private volatile boolean usesPlaintext;
         private volatile @Nullable String rejection;
 
         Link() {
@@ -186,9 +166,7 @@ public final class PeerClient implements AutoCloseable {
         }
 
         boolean isUseless() {
-            return aborted
-                    || (usesPlaintext && !security.acceptsPlaintext())
-                    || channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+            return aborted || channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
         }
 
         void abort() {
@@ -207,17 +185,9 @@ public final class PeerClient implements AutoCloseable {
             call.start(reply, new Metadata());
             call.request(1);
             call.sendMessage(request);
-            boolean unary = descriptor.getType().clientSendsOneMessage();
-            if (unary) {
-                call.halfClose();
-            }
+            call.halfClose();
             try {
-                byte[] answer = reply.message.get();
-                if (!unary) {
-                    // Not sooner: 0.1.0 drops its answers when the client has ended the stream.
-                    call.halfClose();
-                }
-                return answer;
+                return reply.message.get();
             } catch (InterruptedException e) {
                 call.cancel("interrupted", null);
                 throw e;
@@ -255,31 +225,17 @@ public final class PeerClient implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
-            boolean plaintext = fallBack.getAndSet(false) && security.acceptsPlaintext();
-            if (plaintext) {
-                usesPlaintext = true;
-            }
-            SslHandler tls = plaintext ? null : security.tls(true).orElse(null);
+            SslHandler tls = security.tls(true).orElse(null);
             if (tls != null) {
                 socket.pipeline().addLast(tls);
                 var unused = tls.handshakeFuture().addListener(done -> {
                     if (done.cause() instanceof NotSslRecordException) {
-                        peerSpeaksPlaintext();
+                        rejection = security.mismatch(address.getAddress());
                     }
                 });
             }
             socket.pipeline().addLast(new Watch());
             return socket;
-        }
-
-        /** Agents of 0.1.0 and 0.2.0 without certificates send their HTTP/2 settings before they read. */
-        private void peerSpeaksPlaintext() {
-            if (security.acceptsPlaintext()) {
-                fallBack.set(true);
-                plaintextPeer = true;
-            } else {
-                rejection = security.mismatch(address.getAddress());
-            }
         }
 
         /** Sits between TLS and gRPC. */
@@ -325,7 +281,6 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
-    /** Ignores the trailers, in which 0.1.0 sends serialized exceptions. */
     private static final class Reply extends ClientCall.Listener<byte[]> {
         private final CompletableFuture<byte[]> message = new CompletableFuture<>();
 

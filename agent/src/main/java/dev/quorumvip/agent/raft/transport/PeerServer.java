@@ -157,14 +157,13 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
-    /** One call. Release 0.1.0 sends many requests per call, and later releases send one. */
+    /** One call, with one request. A streaming call ends when the client has ended its side too. */
     private final class Call extends ServerCall.Listener<byte[]> {
         private final ServerCall<byte[], byte[]> call;
         private final Answer answer;
         private final InboundConnections.Connection connection;
         private final Future<?> stall;
         private boolean answering;
-        private boolean headersSent;
         private boolean halfClosed;
         private boolean closed;
 
@@ -203,15 +202,10 @@ public final class PeerServer implements AutoCloseable {
             if (closed) {
                 return;
             }
-            if (!headersSent) {
-                headersSent = true;
-                call.sendHeaders(new Metadata());
-            }
+            call.sendHeaders(new Metadata());
             call.sendMessage(reply);
             if (halfClosed || call.getMethodDescriptor().getType().serverSendsOneMessage()) {
                 close(Status.OK);
-            } else {
-                call.request(1);
             }
         }
 

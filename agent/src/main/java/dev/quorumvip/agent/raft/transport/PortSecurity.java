@@ -3,7 +3,7 @@ package dev.quorumvip.agent.raft.transport;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.PeerProblems;
-import dev.quorumvip.agent.status.catalogue.Catalogue;
+import dev.quorumvip.log.RootCause;
 import dev.quorumvip.tls.SecretIdentity;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
@@ -38,43 +38,45 @@ public final class PortSecurity {
     /** Whether the keys are from certificate files, and not from the secret. */
     private final boolean certificates;
 
+    private final Function<Diagnostic, String> wording;
     private final PeerProblems problems = new PeerProblems(System::nanoTime);
-    private volatile boolean acceptsPlaintext;
+
+    private PortSecurity(@Nullable Function<Boolean, SSLEngine> engines, boolean certificates) {
+        this(engines, certificates, Diagnostic::toString);
+    }
 
     private PortSecurity(
-            @Nullable Function<Boolean, SSLEngine> engines, boolean acceptsPlaintext, boolean certificates) {
+            @Nullable Function<Boolean, SSLEngine> engines,
+            boolean certificates,
+            Function<Diagnostic, String> wording) {
+        this.wording = wording;
         this.engines = engines;
-        this.acceptsPlaintext = acceptsPlaintext;
         this.certificates = certificates;
     }
 
     /** Plaintext only. */
     public static PortSecurity none() {
-        return new PortSecurity(null, true, false);
+        return new PortSecurity(null, false);
     }
 
     /** TLS only, between holders of an agent's certificate. */
     public static PortSecurity of(TlsIdentity identity) {
         SSLContext context = identity.context(identity.trusting(TlsRole.AGENT));
-        return new PortSecurity(client -> context.createSSLEngine(), false, true);
+        return new PortSecurity(client -> context.createSSLEngine(), true);
     }
 
-    /** TLS between holders of the cluster secret, and until {@link #requireTls} plaintext for older releases. */
+    /** TLS only, between holders of the cluster secret. */
     public static PortSecurity of(SecretIdentity identity) {
-        return new PortSecurity(client -> client ? identity.clientEngine() : identity.serverEngine(), true, false);
+        return new PortSecurity(client -> client ? identity.clientEngine() : identity.serverEngine(), false);
     }
 
-    /** Ends plaintext for good, also on open connections. Does nothing without keys. */
-    public void requireTls() {
-        acceptsPlaintext = !hasTls();
+    /** Returns a copy that describes refused connections with {@code sentences}. */
+    public PortSecurity describedBy(Function<Diagnostic, String> sentences) {
+        return new PortSecurity(engines, certificates, sentences);
     }
 
     public boolean hasTls() {
         return engines != null;
-    }
-
-    public boolean acceptsPlaintext() {
-        return acceptsPlaintext;
     }
 
     /** The peers with which no connection could be agreed on lately. */
@@ -101,14 +103,12 @@ public final class PortSecurity {
 
     /** If one side has rejected the other's keys, records that for the status and returns the reason. */
     Optional<String> rejection(InetAddress peer, Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SSLHandshakeException) {
-                return Optional.of(report(
+        return RootCause.chain(failure)
+                .filter(SSLHandshakeException.class::isInstance)
+                .findFirst()
+                .map(cause -> report(
                         peer,
                         new MachineDiagnostic.HandshakeFailed(peer, certificates, String.valueOf(cause.getMessage()))));
-            }
-        }
-        return Optional.empty();
     }
 
     /** Records for the status that only one side speaks TLS, and returns the reason. */
@@ -118,6 +118,6 @@ public final class PortSecurity {
 
     private String report(InetAddress peer, Diagnostic problem) {
         problems.report(peer, problem);
-        return Catalogue.describe(problem).sentence();
+        return wording.apply(problem);
     }
 }

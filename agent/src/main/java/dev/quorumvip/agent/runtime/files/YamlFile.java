@@ -33,13 +33,33 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.scanner.Scanner;
+import org.yaml.snakeyaml.scanner.ScannerException;
+import org.yaml.snakeyaml.scanner.ScannerImpl;
+import org.yaml.snakeyaml.tokens.ScalarToken;
+import org.yaml.snakeyaml.tokens.Token;
 
 /** Reads and writes YAML. It also reads JSON, which is YAML too. SnakeYAML resolves aliases and merge keys. */
 public final class YamlFile {
     /** Aliases of aliases can make a short file endless. */
     private static final int MOST_VALUES = 100_000;
 
-    private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[^#\\n]*\\u00a0");
+    /** About 30,000 short values. Each token takes over 100 bytes, and the heaps of the agent and the elector are small. */
+    private static final int MOST_TOKENS = 150_000;
+
+    /** So many characters take the memory of one token, and count as one. */
+    private static final int CHARACTERS_PER_TOKEN = 21;
+
+    /** SnakeYAML's time for a word or a comment is quadratic in its length. */
+    private static final int LONGEST_WORD = 128 * 1024;
+
+    /** A tab that indents a value is an error. Group 1 is such an indentation. */
+    private static final Pattern INDENTATION_OR_TAB = Pattern.compile("(?m)(^[ \\t]++(?=[^#\\r\\n]))|\\t");
+
+    private static final String HAS_NO_BREAK_SPACE =
+            "contains a no-break space, perhaps copied from a web page: replace it with a space";
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[^#\\v]*\\u00a0");
 
     private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -79,28 +99,67 @@ public final class YamlFile {
      * @throws UnreadableTextException if it is not valid YAML, with the line and the cause
      */
     public static List<YamlValue> documents(String text) throws UnreadableTextException {
-        String readable = text;
-        while (true) {
-            try {
-                YamlFile file = new YamlFile();
-                List<YamlValue> documents = new ArrayList<>();
-                for (Node root : new Yaml(options()).composeAll(new StringReader(readable))) {
-                    if (!root.getTag().equals(Tag.NULL)) {
-                        documents.add(file.value(root, lineOf(root)));
-                    }
+        return documents(text, MOST_TOKENS);
+    }
+
+    /** Like {@link #documents(String)}, for a command, which has the memory for a larger text. */
+    public static List<YamlValue> manyDocuments(String text) throws UnreadableTextException {
+        return documents(text, 5 * MOST_TOKENS);
+    }
+
+    private static List<YamlValue> documents(String text, int mostTokens) throws UnreadableTextException {
+        try {
+            YamlFile file = new YamlFile();
+            List<YamlValue> documents = new ArrayList<>();
+            for (Node root : new Yaml(options()).composeAll(new StringReader(prepared(text, mostTokens)))) {
+                if (!root.getTag().equals(Tag.NULL)) {
+                    documents.add(file.value(root, lineOf(root)));
                 }
-                return documents;
-            } catch (MarkedYAMLException e) {
-                Optional<String> retry = withoutTab(readable, e.getProblemMark());
-                if (retry.isEmpty()) {
-                    throw unreadable(text, e);
+            }
+            return documents;
+        } catch (MarkedYAMLException e) {
+            throw unreadable(text, e);
+        } catch (YAMLException e) {
+            throw notYaml(1, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        }
+    }
+
+    /**
+     * Replaces the tabs between values with spaces: they are white space in YAML, but SnakeYAML refuses them. Also refuses a text
+     * with too many values, before their nodes fill the heap.
+     */
+    private static String prepared(String text, int mostTokens) throws UnreadableTextException {
+        boolean isJson =
+                text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
+        String spaced = isJson
+                ? text.replace('\t', ' ')
+                : INDENTATION_OR_TAB.matcher(text).replaceAll(found -> found.group(1) == null ? " " : "$1");
+        StringBuilder prepared = new StringBuilder(spaced);
+        int codePoints = 0;
+        int at = 0;
+        int tokens = 0;
+        Scanner scanner = new ScannerImpl(new BoundedReader(spaced), options());
+        while (scanner.checkToken()) {
+            Token token = scanner.getToken();
+            int line = token.getStartMark().getLine() + 1;
+            if (++tokens + token.getEndMark().getIndex() / CHARACTERS_PER_TOKEN > mostTokens) {
+                throw new UnreadableTextException(line, "has too many values for one file");
+            }
+            if (token instanceof ScalarToken scalar) {
+                if (scalar.getPlain() && scalar.getValue().contains(":\u00a0")) {
+                    throw new UnreadableTextException(line, HAS_NO_BREAK_SPACE);
                 }
-                readable = retry.get();
-            } catch (YAMLException e) {
-                throw notYaml(
-                        1, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+                // Tabs within a value stay. SnakeYAML counts code points.
+                int start = text.offsetByCodePoints(at, token.getStartMark().getIndex() - codePoints);
+                codePoints = token.getEndMark().getIndex();
+                at = text.offsetByCodePoints(
+                        start, codePoints - token.getStartMark().getIndex());
+                for (int i = start; i < at; i++) {
+                    prepared.setCharAt(i, text.charAt(i));
+                }
             }
         }
+        return prepared.toString();
     }
 
     private YamlValue value(Node node, int line) throws UnreadableTextException {
@@ -166,33 +225,32 @@ public final class YamlFile {
     private static UnreadableTextException unreadable(String text, MarkedYAMLException why) {
         Matcher copied = NO_BREAK_SPACE.matcher(text);
         if (copied.find()) {
-            return new UnreadableTextException(
-                    SavedText.lineAt(text, copied.end()),
-                    "contains a no-break space, perhaps copied from a web page: replace it with a space");
+            return new UnreadableTextException(SavedText.lineAt(text, copied.end()), HAS_NO_BREAK_SPACE);
         }
         @Nullable Mark mark = why.getProblemMark();
         String context = why.getContext() == null ? "" : why.getContext() + ", ";
         return notYaml(mark == null ? 1 : mark.getLine() + 1, context + why.getProblem());
     }
 
-    /** SnakeYAML takes no tab before a value. In YAML that is white space, as long as it does not indent a line. */
-    private static Optional<String> withoutTab(String text, @Nullable Mark problem) {
-        int at = problem == null ? text.length() : text.offsetByCodePoints(0, problem.getIndex());
-        if (at == text.length() || text.charAt(at) != '\t') {
-            return Optional.empty();
-        }
-        int lineStart = 1 + Math.max(text.lastIndexOf('\n', at), text.lastIndexOf('\r', at));
-        boolean indents = text.substring(lineStart, at).isBlank();
-        boolean isJson = text.stripLeading().startsWith("{");
-        return indents && !isJson
-                ? Optional.empty()
-                : Optional.of(text.substring(0, at) + ' ' + text.substring(at + 1));
-    }
-
     private static LoaderOptions options() {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MOST_VALUES);
         return options;
+    }
+
+    private static final class BoundedReader extends StreamReader {
+        BoundedReader(String text) {
+            super(text);
+        }
+
+        @Override
+        public int peek(int ahead) {
+            if (ahead > LONGEST_WORD) {
+                throw new ScannerException(
+                        null, null, "a word or line is longer than " + LONGEST_WORD + " characters", getMark());
+            }
+            return super.peek(ahead);
+        }
     }
 
     /** Has SnakeYAML put into a mapping what its merge keys refer to. */

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +33,11 @@ public interface Consensus extends AutoCloseable {
      * </ul>
      */
     CompletableFuture<List<Outcome>> propose(List<Command> commands);
+
+    /** Like {@link #propose(List)}, with a longer timeout. */
+    default CompletableFuture<List<Outcome>> propose(List<Command> commands, Duration extraTime) {
+        return propose(commands);
+    }
 
     /**
      * Queries the leader. The answer may be stale.
@@ -130,7 +136,12 @@ public interface Consensus extends AutoCloseable {
      * @param index the index of the last applied entry, −1 before the first
      * @param state the state after the entry at {@code index}
      */
-    record Applied(long index, ClusterState state) {}
+    record Applied(long index, ClusterState state, Optional<Instant> at) {
+        /** Without the time of the entry. */
+        public Applied(long index, ClusterState state) {
+            this(index, state, Optional.empty());
+        }
+    }
 
     /**
      * The leadership as one node sees it.
@@ -183,6 +194,11 @@ public interface Consensus extends AutoCloseable {
          * @param state the leader's applied state
          */
         default Optional<String> objection(ClusterState state, List<Command> proposal) {
+            return Optional.empty();
+        }
+
+        /** Called on the leader for the time to store in a new entry. Empty for none. */
+        default Optional<Instant> entryTime() {
             return Optional.empty();
         }
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -385,11 +386,11 @@ public final class AgentMetrics implements HolderMetrics {
     }
 
     /** Sets whether this layer of the fence works. That does not change while the agent runs. */
-    public void fenceLayer(String layer, boolean armed) {
+    public void fenceLayer(String layer, BooleanSupplier armed) {
         meters.gauge(
                 "quorumvip.fence.layer.armed",
                 "1 if this fence layer works. The fence blocks an address when the lease ends",
-                () -> armed ? 1 : 0,
+                () -> armed.getAsBoolean() ? 1 : 0,
                 "layer",
                 layer);
     }

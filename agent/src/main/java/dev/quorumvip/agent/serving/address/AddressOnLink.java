@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.address;
 
+import dev.quorumvip.api.Cidr;
 import java.net.InetAddress;
 
 /**
@@ -12,7 +13,7 @@ import java.net.InetAddress;
 public record AddressOnLink(int interfaceIndex, InetAddress ip, int prefixLength) {
     /** With the longest prefix, /32 or /128, so that it depends on no other address of its subnet. */
     public static AddressOnLink single(int interfaceIndex, InetAddress ip) {
-        return new AddressOnLink(interfaceIndex, ip, ip.getAddress().length * Byte.SIZE);
+        return new AddressOnLink(interfaceIndex, ip, Cidr.bits(ip));
     }
 
     /** The same address on the same interface, with the longest prefix. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.address;
 
+import dev.quorumvip.api.Cidr;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public record BoundAddress(
      * @throws IllegalArgumentException if the prefix is longer than the address
      */
     public BoundAddress {
-        int longest = ip.getAddress().length * Byte.SIZE;
+        int longest = Cidr.bits(ip);
         if (prefixLength < 0 || prefixLength > longest) {
             throw new IllegalArgumentException(ip.getHostAddress() + " cannot have prefix length " + prefixLength);
         }

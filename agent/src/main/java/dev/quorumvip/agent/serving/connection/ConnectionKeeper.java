@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resets the connections to an address when it moves (docs/adr/0041). It runs on its own loop and reacts after the holder has
+ * Resets the connections to an address when it moves (docs/adr/0027). It runs on its own loop and reacts after the holder has
  * acted, so no bind or release waits for it.
  *
  * <ul>

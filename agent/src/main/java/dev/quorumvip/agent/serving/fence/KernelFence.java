@@ -33,7 +33,7 @@ import java.util.Set;
  *
  * <p>A deadline is a reading of the agent's clock, and must not be before the previous one. Even if the process is suspended
  * during a call, the lease never runs past its deadline. All methods throw {@link IOException} when the kernel refuses or does
- * not answer. Only {@link #close} waits for a lock that another program can hold. Not thread-safe.
+ * not answer. Only {@link #close} waits for a lock that another program can hold, unless {@link #whyTransactions} says otherwise. Not thread-safe.
  */
 public interface KernelFence extends AutoCloseable {
     /**
@@ -59,6 +59,16 @@ public interface KernelFence extends AutoCloseable {
     /** Whether gates can be opened now. False while the fence is being restored after another program has damaged it. */
     default boolean isArmed() {
         return true;
+    }
+
+    /** Why the fence could not be armed since the agent started; empty once it was. */
+    default Optional<String> whyUnavailable() {
+        return Optional.empty();
+    }
+
+    /** Why the fence is controlled by transactions, so that its calls may wait for other programs; normally empty. */
+    default Optional<FenceFault> whyTransactions() {
+        return Optional.empty();
     }
 
     /** @param sinceNanos when the failure was detected. All gates of the family are closed one lease later */
@@ -114,6 +124,12 @@ public interface KernelFence extends AutoCloseable {
 
     /** Replaces the set of covered addresses. Returns immediately, and takes effect shortly afterwards. */
     default void cover(Coverage vips) {}
+
+    /**
+     * Replaces the set of covered addresses that keep a gate while they are not held here. If another program adds such an address
+     * to an interface, it is not served. Returns immediately, and takes effect shortly afterwards.
+     */
+    default void block(Set<InetAddress> ips) {}
 
     /** Signals that the node has caught up with its cluster. Until then, addresses that a previous run covered stay covered. */
     default void coverageIsCurrent() {}

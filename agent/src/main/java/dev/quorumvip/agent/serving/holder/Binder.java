@@ -82,7 +82,7 @@ record Binder(
         }
         List<Binding> all = fenceable(vips).stream()
                 .filter(vip -> !unfinished.isAbandoned(vip.vip().grant()))
-                .map(vip -> new Binding(vip, isRouted(vip, false)))
+                .map(vip -> new Binding(vip, isRouted(vip)))
                 .toList();
         if (all.isEmpty()) {
             return true;
@@ -150,10 +150,6 @@ record Binder(
     void narrow(Binding before, HeldVip next) {
         Binding after = new Binding(next, before.routed());
         holdings.replace(before, after);
-        String formerName = before.what().vip().vip();
-        if (!formerName.equals(next.vip().vip())) {
-            listener.renamed(formerName, next.vip().vip());
-        }
         remove(before, without(before, after));
         changed(after);
     }
@@ -213,7 +209,7 @@ record Binder(
      */
     boolean updateMetrics(SessionLease lease) {
         for (Binding before : holdings.all()) {
-            if (isRouted(before.what(), before.routed()) != before.routed()) {
+            if (isRouted(before.what()) != before.routed()) {
                 if (!mayBind(lease)) {
                     return false;
                 }
@@ -228,8 +224,8 @@ record Binder(
         return true;
     }
 
-    private boolean isRouted(HeldVip held, boolean ifUnknown) {
-        return rules.advertise(held.vip().vip()).map(Advertise.ROUTE::equals).orElse(ifUnknown);
+    private boolean isRouted(HeldVip held) {
+        return rules.of(held.vip()).advertise() == Advertise.ROUTE;
     }
 
     private void changed(Binding now) {
@@ -262,8 +258,7 @@ record Binder(
 
     private void tellAll(HeldVip held) {
         listener.bound(held.vip());
-        String name = held.vip().vip();
-        advertiser.advertise(held, () -> rules.announcement(name), () -> listener.announced(held.vip()));
+        advertiser.advertise(held, () -> rules.of(held.vip()).announcement(), () -> listener.announced(held.vip()));
     }
 
     /** @return false if it was too late and no gate is open. VIPs whose gates cannot be opened are given back */
@@ -314,7 +309,7 @@ record Binder(
     /** Extends the lifetimes of VIPs that stay without a quorum. They need no recent round, because they allow two holders. */
     void extendStaying() {
         List<Binding> staying = holdings.all().stream()
-                .filter(h -> rules.staysWithoutQuorum(h.what().vip().vip()))
+                .filter(h -> rules.staysWithoutQuorum(h.what()))
                 .toList();
         if (!staying.isEmpty()) {
             giveBackRefused(addresses.extendAll(Binding.addresses(staying), plan.lifetime()), false);
@@ -466,11 +461,7 @@ record Binder(
      * they were bound again, there would be nothing to keep.
      */
     void letGoUnlessStaying(List<Binding> some, String why) {
-        letGo(
-                some.stream()
-                        .filter(h -> !rules.staysWithoutQuorum(h.what().vip().vip()))
-                        .toList(),
-                why);
+        letGo(some.stream().filter(h -> !rules.staysWithoutQuorum(h.what())).toList(), why);
     }
 
     /** Closes the gates of these VIPs and removes their addresses, with every prefix. */

@@ -40,9 +40,6 @@ public interface HolderListener {
     /** Addresses that were added to a held VIP could not be bound. Its other addresses are still served. */
     default void cannotAdd(AssignedVip vip, List<InetAddress> ips) {}
 
-    /** A VIP that stays bound has a new name. */
-    default void renamed(String from, String to) {}
-
     /** An address could not be removed. Only the end of its lifetime can now prevent that two nodes have it. */
     void unbindFailed(HeldVip held, Exception cause);
 

@@ -1,34 +1,22 @@
 package dev.quorumvip.agent.serving.holder;
 
-import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
-import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.Optional;
+import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.serving.HeldVip;
 
-/** Settings for the holder from the VIPs' definitions, by name. VIPs that are not known here have the defaults. */
+/** Gives the holder the definitions of its VIPs. */
+@FunctionalInterface
 public interface HolderRules {
-    /** The defaults for every VIP. */
-    HolderRules DEFAULTS = new HolderRules() {};
+    /** For VIPs that have no settings besides their addresses. */
+    HolderRules DEFAULTS = vip -> VipDefinition.of(vip.addresses().toArray(VipAddress[]::new));
 
-    /** When the VIP is announced. */
-    default AnnouncementSchedule announcement(String vip) {
-        return VipDefinition.DEFAULT_ANNOUNCEMENT;
-    }
+    /** The definition of a VIP that is held, or that was passed to {@link AddressKeeper#keep}. */
+    VipDefinition of(AssignedVip vip);
 
     /** Whether the holder keeps the VIP when its lease has expired because no majority of the voters answers. */
-    default boolean staysWithoutQuorum(String vip) {
-        return false;
-    }
-
-    /** How the VIP is advertised; empty if it is not known here. */
-    default Optional<Advertise> advertise(String vip) {
-        return Optional.empty();
-    }
-
-    /** The routers for replies to clients in other subnets; at most one for IPv4 and one for IPv6. */
-    default List<InetAddress> gateways(String vip) {
-        return List.of();
+    default boolean staysWithoutQuorum(HeldVip held) {
+        return of(held.vip()).onQuorumLoss() == QuorumLossPolicy.KEEP;
     }
 }

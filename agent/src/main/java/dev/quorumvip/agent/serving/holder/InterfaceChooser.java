@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -13,6 +12,7 @@ import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.address.LiveLink;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -193,7 +193,7 @@ final class InterfaceChooser {
             List<Optional<Link>> own = new ArrayList<>();
             for (int i = 0; i < vip.size(); i++) {
                 InetAddress ip = vip.get(i).ip();
-                List<Link> fitting = having(address -> new Subnet(address.ip(), address.prefixLength()).contains(ip))
+                List<Link> fitting = having(address -> new Cidr(address.ip(), address.prefixLength()).hasInSubnet(ip))
                         .toList();
                 own.add(oneOf(fitting.stream(), indexAt(here, i)));
                 if (own.getLast().isEmpty() && !fitting.isEmpty()) {

@@ -75,9 +75,8 @@ final class QuorumLossRetention {
                 : now - lookedAt < plan.lifetime().toNanos();
         lookedAt = now;
         Set<GrantNumber> grants = wanted.stream().map(AssignedVip::grant).collect(Collectors.toSet());
-        Predicate<HeldVip> stays = held -> awake
-                && grants.contains(held.vip().grant())
-                && rules.staysWithoutQuorum(held.vip().vip());
+        Predicate<HeldVip> stays =
+                held -> awake && grants.contains(held.vip().grant()) && rules.staysWithoutQuorum(held);
         binder.letGo(holdings.those(stays.negate()), "the lease has expired");
         List<Binding> newly = holdings.notKept();
         if (!newly.isEmpty()) {

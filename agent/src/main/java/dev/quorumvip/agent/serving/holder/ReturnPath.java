@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.serving.holder;
 
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ record ReturnPath(
         Map<Object, ReturnPath> ways = new LinkedHashMap<>();
         for (HeldVip held : all) {
             String name = held.vip().vip();
-            boolean onSegment = rules.advertise(name).orElse(Advertise.LAYER2) == Advertise.LAYER2;
+            VipDefinition definition = rules.of(held.vip());
             for (VipAddress address : held.vip().addresses()) {
                 InetAddress ip = address.ip();
                 Link link = held.linkOf(ip);
@@ -43,13 +43,13 @@ record ReturnPath(
                     continue; // it has its route with the interface
                 }
                 // Subnets of two have no clients.
-                if (onSegment && address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) {
+                if (definition.isLayer2() && address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) {
                     VipRoute route = new VipRoute.OnLink(link.index(), address.subnet(), address.prefixLength());
                     ways.computeIfAbsent(
                             route,
                             r -> new ReturnPath(link, Optional.empty(), name, ip, address.subnet(), List.of(route)));
                 }
-                rules.gateways(name).stream()
+                definition.gateways().ips().stream()
                         .filter(gateway -> gateway.getClass() == ip.getClass())
                         .forEach(gateway -> ways.computeIfAbsent(
                                         new NextHop(link.index(), Optional.of(gateway), true),
@@ -82,6 +82,6 @@ record ReturnPath(
                 && hop.filter(h -> h.interfaceIndex() == index).isPresent()
                 && addresses.list().stream()
                         .filter(own -> !own.ours() && own.interfaceIndex() == index)
-                        .anyMatch(own -> new Subnet(subnet, prefixLength).contains(own.ip()));
+                        .anyMatch(own -> new Cidr(subnet, prefixLength).hasInSubnet(own.ip()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.WrongReturnPath;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
@@ -11,6 +10,7 @@ import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -160,7 +160,7 @@ final class RouteKeeper {
     private static boolean serves(VipRoute route, BoundAddress address) {
         return route instanceof VipRoute.OnLink(int index, InetAddress subnet, int prefixLength)
                 && index == address.interfaceIndex()
-                && new Subnet(subnet, prefixLength).contains(address.ip());
+                && new Cidr(subnet, prefixLength).hasInSubnet(address.ip());
     }
 
     private void takeAway(Collection<VipRoute> routes) {

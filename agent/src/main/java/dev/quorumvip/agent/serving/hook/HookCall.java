@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.hook;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.runtime.HookMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,12 @@ public record HookCall(
 
     public HookCall(String vip, HookState state, int priority, List<VipAddress> addresses) {
         this(vip, state, priority, addresses, Optional.empty());
+    }
+
+    /** The {@code BACKUP} call with the stored values; empty if there are none. */
+    public static Optional<HookCall> recalled(HookMemory memory, String vip) {
+        return memory.recall(vip)
+                .map(stored -> new HookCall(vip, HookState.BACKUP, stored.priority(), stored.addresses()));
     }
 
     HookCall with(List<VipAddress> others) {

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.HookMemory;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.ProgramRunner;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class HookRunner implements AutoCloseable {
 
     /** Runs the virtual IP's programs as soon as earlier ones have ended. */
     public synchronized void tell(HookCall call) {
-        Turn turn = turns.computeIfAbsent(call.vip(), vip -> new Turn(memory.recall(vip)));
+        Turn turn = turns.computeIfAbsent(call.vip(), vip -> new Turn(HookCall.recalled(memory, vip)));
         boolean changed = turn.newest == null || call.isChangeFrom(turn.newest);
         if (turn.next != null && turn.next.changed()) {
             if (changed) {

@@ -40,7 +40,7 @@ public final class HookWatch {
     /**
      * @param nodeName this node's name, under which definitions have its priority
      * @param vips the virtual IPs that have a hook
-     * @param remembered as {@link HookMemory#recall}
+     * @param remembered as {@link HookCall#recalled}
      * @param told is given each change and must not wait
      */
     public HookWatch(

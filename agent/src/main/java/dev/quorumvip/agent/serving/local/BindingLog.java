@@ -8,12 +8,8 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.HolderLog;
-import dev.quorumvip.api.HolderStatus;
-import dev.quorumvip.api.VipStatus;
-import dev.quorumvip.api.VipTransition;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,11 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Logs "VIP bound" with the reason and the former holder. A node binds a VIP on the leader's notice, which has neither. So the
- * line waits until this node's replica, or on a spare the leader's view, has the assignment, and says how long it has waited.
+ * line waits until the state that this node knows has the assignment, and says how long it has waited.
  */
 public final class BindingLog {
     /** A spare asks the leader once a second, and its first answer may take several. */
@@ -38,19 +35,17 @@ public final class BindingLog {
         static final Origin UNKNOWN = new Origin("UNKNOWN", Optional.empty());
     }
 
-    /** The origins of this node's VIPs in the leader's answer of this number. */
-    private record LeaderView(long number, Map<String, Origin> origins) {}
-
-    private record Waiting(HeldVip held, boolean again, long sinceNanos, long viewsBefore) {}
+    private record Waiting(HeldVip held, boolean again, long sinceNanos) {}
 
     private record Line(Origin origin, long delayMillis) {}
 
     private final HolderParts parts;
     private final List<Waiting> waiting = new ArrayList<>();
     private final Set<GrantNumber> boundBefore = new HashSet<>();
-    private volatile LeaderView leaderView = new LeaderView(0, Map.of());
+    private final Supplier<ClusterState> newest;
 
-    BindingLog(HolderParts parts) {
+    BindingLog(HolderParts parts, Supplier<ClusterState> newest) {
+        this.newest = newest;
         this.parts = parts;
     }
 
@@ -61,22 +56,9 @@ public final class BindingLog {
         }
         long now = parts.loop().now();
         for (HeldVip held : vips) {
-            waiting.add(new Waiting(held, !boundBefore.add(held.vip().grant()), now, leaderView.number));
+            waiting.add(new Waiting(held, !boundBefore.add(held.vip().grant()), now));
         }
         write(now, false);
-    }
-
-    /** Takes the VIPs in the leader's view. Any thread may call it. */
-    public synchronized void observe(List<VipStatus> vips) {
-        Map<String, Origin> origins = new HashMap<>();
-        for (VipStatus vip : vips) {
-            HolderStatus holder = vip.holder();
-            VipTransition move = vip.lastTransition();
-            if (holder != null && move != null && holder.id() == parts.self().value()) {
-                origins.put(vip.name(), new Origin(move.reason(), Optional.ofNullable(move.from())));
-            }
-        }
-        leaderView = new LeaderView(leaderView.number + 1, origins);
     }
 
     /** Writes the lines whose origin is known by now, or that have waited too long. */
@@ -120,16 +102,13 @@ public final class BindingLog {
             return Optional.of(Origin.REBOUND);
         }
         AssignedVip bound = binding.held.vip();
-        ClusterState state = parts.consensus().applied().state();
-        LeaderView view = leaderView;
+        ClusterState state = newest.get();
         return state.vip(bound.vip())
                 .filter(vip -> vip.assignment()
                         .filter(assignment -> assignment.grant().equals(bound.grant()))
                         .isPresent())
                 .flatMap(Vip::lastTransition)
-                .map(move -> new Origin(move.reason().name(), move.from().map(from -> nameOf(from, state))))
-                .or(() -> Optional.ofNullable(view.origins.get(bound.vip()))
-                        .filter(origin -> view.number > binding.viewsBefore));
+                .map(move -> new Origin(move.reason().name(), move.from().map(from -> nameOf(from, state))));
     }
 
     private static String nameOf(NodeId node, ClusterState state) {

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.serving.local;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -36,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +69,6 @@ public final class ClientConnections {
 
     private final HolderParts parts;
     private final SessionClient session;
-    private final Supplier<FeatureLevel> level;
     private final Function<GrantNumber, Optional<HeldVip>> served;
     private final Set<GrantNumber> advertised = new HashSet<>();
     private Collection<HeldVip> held = List.of();
@@ -79,14 +76,9 @@ public final class ClientConnections {
     private @Nullable Worker worker;
 
     /** @param served the VIP that is advertised under a grant, while the lease is valid */
-    ClientConnections(
-            HolderParts parts,
-            SessionClient session,
-            Supplier<FeatureLevel> level,
-            Function<GrantNumber, Optional<HeldVip>> served) {
+    ClientConnections(HolderParts parts, SessionClient session, Function<GrantNumber, Optional<HeldVip>> served) {
         this.parts = parts;
         this.session = session;
-        this.level = level;
         this.served = served;
     }
 
@@ -164,7 +156,6 @@ public final class ClientConnections {
         private final AtomicReference<HeldAddresses> addresses = new AtomicReference<>(HeldAddresses.NONE);
         private volatile Collection<ClusterAddress> voters = List.of();
         private volatile long epoch;
-        private boolean maySend;
 
         // Confined to the worker's loop, and replaced after a failure.
         private ConnectionKeeper keeper;
@@ -218,8 +209,7 @@ public final class ClientConnections {
         }
 
         private void look() {
-            maySend = level.get().covers(FeatureLevel.THIRD);
-            voters = maySend ? session.voters().members().values() : List.of();
+            voters = session.voters().members().values();
             SessionLease lease = session.lease();
             if (lease != null) {
                 epoch = lease.session().epoch();
@@ -304,11 +294,7 @@ public final class ClientConnections {
                 received(parts.self(), to, message);
                 return;
             }
-            parts.loop().offer(() -> {
-                if (maySend) {
-                    parts.outbox().send(to, new Message.AboutClients(clusterId, message));
-                }
-            });
+            parts.loop().offer(() -> parts.outbox().send(to, new Message.AboutClients(clusterId, message)));
         }
 
         /** Frames bypass the fence, so the agent's loop checks the lease first, as it does for announcements. */

@@ -30,7 +30,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
     public List<FenceLayer> layers() {
         return List.of(
                 new FenceLayer("timer", true, "the agent removes the address when the lease expires"),
-                gap.map(gap -> new FenceLayer("nftables", false, gap))
+                gap.or(gates::whyUnavailable)
+                        .map(why -> new FenceLayer("nftables", false, why))
                         .orElseGet(() -> new FenceLayer(
                                 "nftables",
                                 true,
@@ -44,6 +45,10 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
                                 + FencePlan.offWithin(plan.lifetime()).toMillis()
                                 + " ms after the last renewal, even if the agent is dead or stopped"),
                 new FenceLayer("start", true, "the agent removes leftover addresses at startup"));
+    }
+
+    public boolean isArmed(String layer) {
+        return layers().stream().anyMatch(each -> each.layer().equals(layer) && each.armed());
     }
 
     /** Removes the packet filter's rules, unless they still fence a VIP. */

@@ -33,7 +33,10 @@ final class FenceOutage {
         if (now - unarmedSince.getAsLong() < parts.fence().plan().bindWindow().toNanos()) {
             return false;
         }
-        parts.findings().raise(FENCE_FINDING, MachineDiagnostic.Plain.FENCE_NOT_ARMED);
+        // A fence that was never armed has a finding of its own.
+        if (parts.fence().gates().whyUnavailable().isEmpty()) {
+            parts.findings().raise(FENCE_FINDING, MachineDiagnostic.Plain.FENCE_NOT_ARMED);
+        }
         return true;
     }
 }

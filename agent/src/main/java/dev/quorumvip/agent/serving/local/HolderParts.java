@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lifecycle.Journal;
 import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.HolderMetrics;
@@ -17,15 +18,11 @@ import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 
 /** The components that an agent needs to hold VIPs and report on them. */
 public interface HolderParts extends NodeParts {
     MonotonicClock clock();
-
-    /** For display only. */
-    InstantSource wallClock();
 
     @Override
     Journal journal();

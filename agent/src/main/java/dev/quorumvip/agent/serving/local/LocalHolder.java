@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.serving.local;
 
 import dev.quorumvip.agent.model.ClockSlew;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
@@ -15,18 +14,18 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
-import dev.quorumvip.agent.placement.MemberMessenger;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
-import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
+import dev.quorumvip.agent.quorum.nodes.HolderReports;
 import dev.quorumvip.agent.quorum.session.DowntimeReport;
 import dev.quorumvip.agent.quorum.session.HoldingPages;
 import dev.quorumvip.agent.quorum.session.LateRounds;
 import dev.quorumvip.agent.quorum.session.ReleaseProposer;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.quorum.session.TakeoverReport;
+import dev.quorumvip.agent.quorum.spare.StateCopy;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.Advertisers;
@@ -50,10 +49,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,14 +74,16 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     private final HolderParts parts;
     private final SessionClient session;
-    private final MemberMessenger messenger;
+    private final HolderReports messenger;
     private final RunningMember.Owner owner;
     private final AddressKeeper keeper;
     private final ReleaseProposer releases;
     private final EligibilityReporter abilities;
     private final Advertiser advertiser;
     private final SegmentMonitor segment;
-    private final DefinitionRules rules = new DefinitionRules();
+    private final StateCopy states;
+    private final PortLimits ports;
+    private final ReadyVips ready;
     private final TakeoverReport takeovers;
     private final DowntimeReport downtimes;
     private final AmendmentConfirmer amendments;
@@ -99,7 +99,8 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     private final Alarm interfaces;
     private final Alarm retry;
     private final HoldingPages holdings = new HoldingPages();
-    private Map<String, Defined> definitions = Map.of();
+    private ClusterState learned = ClusterState.unfounded();
+    private Map<String, VipDefinition> ownVips = Map.of();
     private Optional<KnownVips> knownVips = Optional.empty();
 
     /** Completes when all releases that wait for a withdrawal have been proposed. */
@@ -109,19 +110,21 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     private boolean givesBackAll;
     private boolean usable;
 
-    /** @param level the feature level that all members support */
     public LocalHolder(
             HolderParts parts,
             SessionClient session,
-            MemberMessenger messenger,
-            Supplier<FeatureLevel> level,
+            HolderReports messenger,
+            StateCopy states,
             RunningMember.Owner owner) {
         this.parts = parts;
         this.session = session;
         this.messenger = messenger;
         this.owner = owner;
-        this.advertiser =
-                new Advertisers(new Layer2Advertiser(parts.announcer(), this::segment), parts.advertisers(), this);
+        this.states = states;
+        this.ports = new PortLimits(parts, this::portsChanged);
+        this.ready = new ReadyVips(ports);
+        this.advertiser = new Advertisers(
+                new Layer2Advertiser(parts.announcer(), this::segment), parts.advertisers(), ready::of, this);
         this.keeper = new AddressKeeper(
                 parts.addresses(),
                 parts.links(),
@@ -132,14 +135,14 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
                 parts.fence().gates(),
                 parts.fence().plan(),
                 parts.nodeDefault(),
-                rules,
+                ready,
                 this);
         this.segment = new SegmentMonitor(
                 parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
-        this.bindings = new BindingLog(parts);
+        this.bindings = new BindingLog(parts, () -> states.newest().state());
         this.heldGauges = new HeldGauges(parts.metrics());
-        this.connections = new ClientConnections(
-                parts, session, level, grant -> advertised(grant).filter(any -> mayHold()));
+        this.connections =
+                new ClientConnections(parts, session, grant -> advertised(grant).filter(any -> mayHold()));
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
@@ -212,28 +215,27 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     }
 
     /** This node's state, for a renewal. */
-    public SessionClient.NodeReport report(long round, FeatureLevel level) {
-        if (level.covers(FeatureLevel.THIRD)) {
-            segment.watchReach(parts.address().ip());
-        }
-        return report(round, level, false);
+    public SessionClient.NodeReport report(long round) {
+        segment.watchReach(parts.address().ip());
+        return report(round, false);
     }
 
     @Override
-    public SessionClient.NodeReport reportAfter(Duration waited, long round, FeatureLevel level) {
-        return report(round, level, stalled(waited));
+    public SessionClient.NodeReport reportAfter(Duration waited, long round) {
+        return report(round, stalled(waited));
     }
 
-    private SessionClient.NodeReport report(long round, FeatureLevel level, boolean stalled) {
+    private SessionClient.NodeReport report(long round, boolean stalled) {
         return new SessionClient.NodeReport(
                 usable
+                        && knownVips.isPresent()
                         && !stopping
                         && !lateRounds.lasting()
                         && !stalled
                         && !rehearsal.servesNone()
                         && parts.fence().gates().isArmed(),
                 owner.raftIncarnation(),
-                holdings.next(round, level, parts.loop().now()));
+                holdings.next(round, parts.loop().now()));
     }
 
     /** Whether a kernel call has been blocked for so long that new VIPs should go to other nodes. */
@@ -251,8 +253,8 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         heldGauges.observe(changes);
     }
 
+    /** This node's replica has applied new entries. Only a voter watches who holds the VIPs, because a copy may be outdated. */
     public void observe(ClusterState state) {
-        bindings.tick();
         advertiser.observe(state);
     }
 
@@ -353,7 +355,15 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         }
         List<AssignedVip> wanted = session.wanted();
         takeovers.learned(wanted);
-        boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
+        boolean roundTooOld = keeper.keep(bindable(), session.lease());
+        if (knownVips.isEmpty() || ready.lacksDefinition()) {
+            states.needed();
+        }
+        for (AssignedVip vip : ready.hopeless(parts.loop().now())) {
+            if (!ready.isPaused(vip)) {
+                cannotHold(vip, TransitionReason.BIND_FAILED);
+            }
+        }
         amendments.confirm(session.wanted());
         if (fenceOutage.staysUnarmed() || lateRounds.lasting()) {
             giveBackUnbound(wanted);
@@ -366,6 +376,14 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         announce();
     }
 
+    private List<AssignedVip> bindable() {
+        return advertiser.advertisable(readyVips());
+    }
+
+    private List<AssignedVip> readyVips() {
+        return ready.among(session.wanted(), keeper.held(), parts.loop().now());
+    }
+
     @Override
     public void keepServing(Duration waited) {
         retry.within(Duration.ZERO);
@@ -376,7 +394,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         keeper.extendGates(lease);
         if (stalled(waited) && parts.fence().gap().isEmpty()) {
             for (AssignedVip vip : session.wanted()) {
-                if (!isPaused(vip) && keeper.abandon(vip.grant())) {
+                if (!ready.isPaused(vip) && keeper.abandon(vip.grant())) {
                     logCannotHold(vip, TransitionReason.BIND_FAILED);
                     parts.loop().deliver(rehearsal::soon);
                     giveBack(vip, TransitionReason.BIND_FAILED);
@@ -386,14 +404,10 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         }
     }
 
-    private boolean isPaused(AssignedVip vip) {
-        return rules.of(vip.vip()).filter(VipDefinition::paused).isPresent();
-    }
-
     /** Releases the VIPs that are not bound. A paused VIP is kept, because it would not be reassigned. */
     private void giveBackUnbound(List<AssignedVip> wanted) {
         for (AssignedVip vip : wanted) {
-            if (keeper.held(vip.grant()).isEmpty() && !isPaused(vip)) {
+            if (keeper.held(vip.grant()).isEmpty() && !ready.isPaused(vip)) {
                 giveBack(vip, TransitionReason.BIND_FAILED);
             }
         }
@@ -411,15 +425,21 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     @Override
     public void boundChanged(Collection<HeldVip> held) {
+        ready.outdate();
+        ports.holds(held);
         holdings.hold(confirmed(held));
-        parts.journal().bound(held);
+        parts.journal().bound(() -> HeldVip.record(held));
         connections.holds(held);
         advertiser.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
             parts.metrics().healths(abilities.passing());
         }
-        parts.sourceNat().translate(rules.egress(held));
+        translate(held);
         countHeld();
+    }
+
+    private void translate(Collection<HeldVip> held) {
+        knownVips.ifPresent(known -> parts.sourceNat().translate(EgressRules.of(known, held, ready)));
     }
 
     private List<Holding> confirmed(Collection<HeldVip> held) {
@@ -433,17 +453,20 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     }
 
     private void reportAdvertising() {
+        abilities.cannotAdvertise(inabilities(advertiser::inability));
+    }
+
+    private Map<String, InabilityReason> inabilities(Function<VipDefinition, Optional<InabilityReason>> cause) {
         Map<String, InabilityReason> unable = new HashMap<>();
-        definitions.forEach(
-                (name, vip) -> advertiser.inability(vip.definition()).ifPresent(why -> unable.put(name, why)));
-        abilities.cannotAdvertise(unable);
+        ownVips.forEach((name, vip) -> cause.apply(vip).ifPresent(why -> unable.put(name, why)));
+        return unable;
     }
 
     /** Defers the work to a separate task, because the advertiser may call this while the VIP is being bound. */
     @Override
     public void failed(AssignedVip vip) {
         parts.loop().after(Duration.ZERO, () -> {
-            if (keeper.held(vip.grant()).isPresent() && !isPaused(vip)) {
+            if (keeper.held(vip.grant()).isPresent() && !ready.isPaused(vip)) {
                 keeper.letGo(List.of(vip.grant()), "the VIP could not be advertised");
                 cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
             }
@@ -469,7 +492,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     public void bound(AssignedVip vip) {
         parts.hooks().bound(vip);
         // The recorded outage must include the time that a provider takes.
-        if (rules.of(vip.vip()).filter(d -> d.advertise() == Advertise.PROVIDER).isEmpty()) {
+        if (ready.of(vip).advertise() != Advertise.PROVIDER) {
             takeovers.bound(vip);
         }
     }
@@ -512,11 +535,6 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     }
 
     @Override
-    public void renamed(String from, String to) {
-        rules.renamed(from, to);
-    }
-
-    @Override
     public void unbindFailed(HeldVip held, Exception cause) {
         owner.fault("cannot remove " + held.addresses() + " from " + held.link().name(), cause);
     }
@@ -526,24 +544,63 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         owner.fault("the kernel fence cannot be extended", cause);
     }
 
-    public void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
-        knownVips = Optional.of(new KnownVips(all, known.keySet()));
-        rules.learn(known);
-        parts.hooks().defined(all);
-        advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
-        definitions = known;
+    /** Learns the definitions and the members from the newest state. This is the only way for both, on voters and spares. */
+    public void learn() {
+        ClusterState before = learned;
+        ClusterState state = states.newest().state();
+        if (!state.founded()) {
+            return;
+        }
+        learned = state;
+        if (state.members() != before.members()) {
+            segment.membersAre(state.members().values());
+        }
+        if (state.vips() != before.vips() || state.members() != before.members()) {
+            segment.learnClaims(state);
+        }
+        if (KnownVips.differ(before, state, parts.self())) {
+            defined(KnownVips.of(state, parts.self()), state.lastDefinition());
+        }
+        bindings.tick();
+    }
+
+    private void defined(KnownVips known, long upTo) {
+        knownVips = Optional.of(known);
+        ownVips = known.own();
+        if (!parts.nodeDefault().isNone()) {
+            ports.defined(known.all().values(), keeper.held());
+        }
+        boolean waited = ready.lacksDefinition();
+        ready.defined(known.all());
+        readyVips();
+        parts.hooks().defined(known.all());
+        advertiser.defined(List.copyOf(ownVips.values()), known.all());
         reportAdvertising();
-        abilities.learn(known, upTo);
-        Map<String, VipDefinition> own = new TreeMap<>();
-        known.forEach((name, vip) -> own.put(name, vip.definition()));
-        rehearsal.defined(own);
+        abilities.cannotFilter(inabilities(ports::inability));
+        abilities.learn(known.selecting(), upTo);
+        rehearsal.defined(ownVips);
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
-        parts.fence().gates().cover(FenceCoverage.of(all));
-        connections.defined(all);
-        parts.ports().limit(DefinitionRules.openPorts(all.values()));
-        parts.sourceNat().translate(rules.egress(keeper.held()));
+        parts.fence().gates().cover(FenceCoverage.of(known.all()));
+        connections.defined(known.all());
+        translate(keeper.held());
+        if (waited) {
+            bringInLine();
+        }
         announce();
+    }
+
+    /** Binds the VIPs that waited for their filter, and removes those whose filter has failed. */
+    private void portsChanged() {
+        keeper.letGo(
+                keeper.held().stream()
+                        .filter(held -> ports.hasFailed(held.ips()))
+                        .map(held -> held.vip().grant())
+                        .toList(),
+                "the port filter could not be written");
+        ready.outdate();
+        abilities.cannotFilter(inabilities(ports::inability));
+        bringInLine();
     }
 
     private void giveBack(AssignedVip vip, TransitionReason reason) {
@@ -569,6 +626,11 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     @Override
     public void refuse(AssignedVip vip) {
         giveBack(vip, TransitionReason.ADDRESS_CONFLICT);
+    }
+
+    @Override
+    public void block(Set<InetAddress> ips) {
+        parts.fence().gates().block(ips);
     }
 
     @Override
@@ -611,7 +673,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         long now = parts.loop().now();
         long remaining = lease == null ? 0 : lease.remainingAt(now);
         if (remaining == 0) {
-            keeper.keep(advertiser.advertisable(session.wanted()), lease);
+            keeper.keep(bindable(), lease);
             observeLease();
             announce();
         }

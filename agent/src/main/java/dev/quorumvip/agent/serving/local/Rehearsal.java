@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Regularly takes the {@linkplain RehearsalStep steps} of a takeover without serving anything, and reports the VIPs that this node
- * could not take (docs/adr/0056-rehearsing-a-takeover.md). Must be used on the loop.
+ * could not take (docs/adr/0014-node-table-and-rehearsals.md). Must be used on the loop.
  *
  * <ul>
  *   <li>After a step has failed or been too slow three times in a row, it counts as failing.

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.serving.local;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.StandIn;
 import java.time.Duration;
@@ -13,7 +12,7 @@ import java.time.Duration;
  */
 public interface StandInHolder {
     /** This node's state, for a renewal. After a long wait, it says that the node cannot take VIPs. */
-    SessionClient.NodeReport reportAfter(Duration waited, long round, FeatureLevel level);
+    SessionClient.NodeReport reportAfter(Duration waited, long round);
 
     /**
      * Extends the kernel's deadline. Served VIPs stay served, even if revoked. After a long wait, releases the VIPs that are not

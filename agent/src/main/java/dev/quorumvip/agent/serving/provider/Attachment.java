@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.provider;
 
 import dev.quorumvip.agent.serving.provider.ProviderCall.Action;
 import dev.quorumvip.agent.serving.provider.ProviderCall.Answer;
+import dev.quorumvip.retry.Backoff;
 import java.time.Duration;
 import java.util.OptionalLong;
 
@@ -23,8 +24,7 @@ final class Attachment {
     private static final Duration FIRST_RETRY = Duration.ofMillis(250);
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(8);
     private static final Duration FIRST_RECHECK = Duration.ofSeconds(1);
-    private static final Duration FIRST_TRUCE = Duration.ofSeconds(8);
-    private static final Duration LONGEST_TRUCE = Duration.ofMinutes(5);
+    private static final Backoff TRUCE = new Backoff(Duration.ofSeconds(8), Duration.ofMinutes(5));
 
     private final Provider provider;
     private Action next = Action.ATTACH;
@@ -106,15 +106,11 @@ final class Attachment {
     }
 
     private Duration truce() {
-        return shorter(FIRST_TRUCE.multipliedBy(1L << Math.clamp(losses - 2L, 0, 20)), LONGEST_TRUCE);
+        return TRUCE.doubled(losses - 2);
     }
 
     private Duration longer(Duration first, Duration longest) {
-        pause = shorter(pause.isZero() ? first : pause.multipliedBy(2), longest);
+        pause = new Backoff(first, longest).after(pause);
         return pause;
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }

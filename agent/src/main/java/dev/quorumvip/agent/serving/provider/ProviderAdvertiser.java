@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.serving.provider;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -46,29 +45,23 @@ public final class ProviderAdvertiser implements Advertiser {
     private final Function<ProviderCall, CompletableFuture<Ended>> program;
     private final AgentLoop loop;
     private final FindingBoard findings;
-    private final Supplier<FeatureLevel> level;
     private final Listener listener;
     private final CallHistory history;
     private final StandbyChecks standby;
     private final Map<GrantNumber, Advertisement> active = new HashMap<>();
     private final Map<GrantNumber, CompletableFuture<Void>> detaching = new HashMap<>();
 
-    /**
-     * @param program starts a call, as {@link ProviderRunner#start} does
-     * @param level the cluster's feature level. An increase takes effect with the next check
-     */
+    /** @param program starts a call, as {@link ProviderRunner#start} does */
     public ProviderAdvertiser(
             Provider provider,
             Function<ProviderCall, CompletableFuture<Ended>> program,
             AgentLoop loop,
             FindingBoard findings,
-            Supplier<FeatureLevel> level,
             Listener listener) {
         this.provider = provider;
         this.program = program;
         this.loop = loop;
         this.findings = findings;
-        this.level = level;
         this.listener = listener;
         this.history = new CallHistory(provider);
         this.standby = new StandbyChecks(provider, program, loop, history, listener);
@@ -86,9 +79,7 @@ public final class ProviderAdvertiser implements Advertiser {
 
     @Override
     public Optional<InabilityReason> inability(VipDefinition vip) {
-        return standby.inability(vip)
-                .filter(why -> level.get().covers(FeatureLevel.FOURTH))
-                .filter(why -> why != InabilityReason.PROVIDER_FAILING || !isServed(vip));
+        return standby.inability(vip).filter(why -> why != InabilityReason.PROVIDER_FAILING || !isServed(vip));
     }
 
     private boolean isServed(VipDefinition vip) {

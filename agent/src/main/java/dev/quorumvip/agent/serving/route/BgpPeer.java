@@ -27,9 +27,8 @@ public record BgpPeer(InetAddress ip, Optional<String> link) {
                     "'" + text + "' is not an IP address. For an unnumbered router, write fe80::%INTERFACE");
         }
         BgpPeer peer = percent < 0
-                ? new BgpPeer(AddressSyntax.address(text), Optional.empty())
-                : new BgpPeer(
-                        AddressSyntax.address(text.substring(0, percent)), Optional.of(text.substring(percent + 1)));
+                ? new BgpPeer(IpText.parse(text), Optional.empty())
+                : new BgpPeer(IpText.parse(text.substring(0, percent)), Optional.of(text.substring(percent + 1)));
         if (peer.link.isPresent() && !peer.isLinkLocal()) {
             throw new IllegalArgumentException(
                     "'" + text + "' names an interface, which only a link-local IPv6 address can");

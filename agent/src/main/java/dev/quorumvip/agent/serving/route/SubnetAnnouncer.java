@@ -2,7 +2,6 @@ package dev.quorumvip.agent.serving.route;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -12,6 +11,7 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -85,10 +85,10 @@ final class SubnetAnnouncer {
     }
 
     private boolean hasVip(InetAddress ip, int prefixLength) {
-        return prefixLength < ip.getAddress().length * Byte.SIZE
+        return prefixLength < Cidr.bits(ip)
                 && wanted.values().stream()
                         .flatMap(each -> each.held.ips().stream())
-                        .anyMatch(new Subnet(ip, prefixLength)::contains);
+                        .anyMatch(new Cidr(ip, prefixLength)::hasInSubnet);
     }
 
     /** @return the clock reading at which to call this again, empty if nothing is announced */
@@ -131,7 +131,7 @@ final class SubnetAnnouncer {
     /** Linux answers ARP on every interface, but neighbour discovery only on the one that has the address. */
     private Optional<Link> placeOf(InetAddress ip, Link bound, List<BoundAddress> own) throws IOException {
         List<Integer> inSubnet = own.stream()
-                .filter(address -> new Subnet(address.ip(), address.prefixLength()).contains(ip))
+                .filter(address -> new Cidr(address.ip(), address.prefixLength()).hasInSubnet(ip))
                 .map(BoundAddress::interfaceIndex)
                 .toList();
         if (inSubnet.contains(bound.index())) {

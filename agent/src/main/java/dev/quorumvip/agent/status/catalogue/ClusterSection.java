@@ -44,6 +44,10 @@ final class ClusterSection {
                 noCluster(
                         "is completing 'quorumvip recover', and creates the new cluster when all leases of the old cluster have expired",
                         "wait. The agent continues by itself");
+            case Diagnostic.Awaits.MEMBERS ->
+                FindingCode.NO_CLUSTER.of(
+                        "this node has restarted, and asks the other members whether its data is current",
+                        "wait. Without an answer, the agent continues after 30 s");
             case Diagnostic.NotAdmitted(var contacts, var refused, var answer) ->
                 noCluster(
                         (refused
@@ -61,7 +65,6 @@ final class ClusterSection {
                                         + state.name().toLowerCase(Locale.ROOT) + "'",
                                 "read the agent's log")
                         .about(node);
-            case Diagnostic.AgentWarning(var text) -> FindingCode.AGENT_WARNING.of(text, "");
             case Diagnostic.ClusterReplaced(var founder) ->
                 FindingCode.CLUSTER_REPLACED.of(
                         "this node's cluster was replaced by 'quorumvip recover' on " + founder
@@ -74,7 +77,7 @@ final class ClusterSection {
             case Diagnostic.NameNotChanged(var name, var wanted) ->
                 FindingCode.NAME_NOT_CHANGED.of(
                         "this node cannot be renamed from '" + name + "' to '" + wanted
-                                + "': either another member already has the new name, or a member runs an older release",
+                                + "': another member already has the new name",
                         "choose another node-name, or remove or upgrade that member");
             case Diagnostic.MemberSilent(var member, var address) ->
                 FindingCode.MEMBER_SILENT
@@ -106,6 +109,16 @@ final class ClusterSection {
                                         + Names.listed(from),
                                 ToleranceText.slowerTiming(lease))
                         .about(voter);
+            case Diagnostic.VoterWithoutLog() ->
+                FindingCode.VOTER_WITHOUT_LOG.of(
+                        "this voter does not receive the log, so it cannot help in a failover",
+                        ToleranceText.CHECK_LOG_PATH);
+            case Diagnostic.StatusUnknown(var node) ->
+                FindingCode.STATUS_UNKNOWN
+                        .of(
+                                node + " has a lease, but cannot confirm the state of the members and virtual IPs",
+                                "ask again. If this persists, run 'quorumvip status' on a voter, and check the voters' load and cluster ports")
+                        .about(node);
             case Diagnostic.MemberDrained(var member) ->
                 FindingCode.MEMBER_DRAINED
                         .of(
@@ -116,6 +129,11 @@ final class ClusterSection {
                 FindingCode.OLDER_RELEASE
                         .of(member + " runs an older release: newer features are not available", "upgrade " + member)
                         .about(member);
+            case Diagnostic.UpgradeBlocked(var members) ->
+                FindingCode.UPGRADE_BLOCKED.of(
+                        Names.with(members, "runs", "run")
+                                + " an unsupported older release: this agent cannot work with releases before 0.5.0, so it waits and holds no VIPs",
+                        "stop or upgrade the older agents. To avoid an outage, install 0.5.0 here instead, and upgrade all machines to 0.5.0 first");
             case Diagnostic.PortBlocked(var from, var to, var address, var protocol) ->
                 FindingCode.PORT_BLOCKED
                         .of(
@@ -127,12 +145,10 @@ final class ClusterSection {
             case Diagnostic.JoinBlocked(var node, var address) ->
                 FindingCode.JOIN_BLOCKED.of(
                         "node " + node + " at " + address + " asks to join but does not seem to receive the replies",
-                        "open UDP port " + address.port()
-                                + " in that node's firewall. If that node runs 0.1.0, upgrade it");
+                        "open UDP port " + address.port() + " in that node's firewall");
         };
     }
 
-    /** The {@code join} command of 0.3.0 reads the last answer from the end of this cause. */
     private static Finding noCluster(String doing, String advice) {
         return FindingCode.NO_CLUSTER.of("this node is in no cluster yet: it " + doing, advice);
     }

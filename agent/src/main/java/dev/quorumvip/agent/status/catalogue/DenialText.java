@@ -13,7 +13,7 @@ public record DenialText(ProblemReason reason, String message) {
             case Denial.WasRemoved(var awaits) ->
                 conflict("this node was removed from its cluster. "
                         + (awaits
-                                ? "Restart the agent. It will then accept instructions as a new node"
+                                ? "It is starting again as a new node, which will accept instructions"
                                 : "To join as a new member, empty the node's data directory"));
             case Denial.Plain.NOT_AWAITING_FOUNDING ->
                 conflict("this node accepts no instructions, because it was not started with --await-founding");

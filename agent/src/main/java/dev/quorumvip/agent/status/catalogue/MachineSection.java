@@ -13,6 +13,7 @@ import java.util.List;
 
 /** Findings about the agent's own machine. */
 final class MachineSection {
+    private static final String FREE_SPACE = "free space on the file system of the data directory";
     private static final String READ_LOG = "read the agent's log";
     private static final String TOO_SLOW = "the kernel answers too slowly for a takeover";
 
@@ -29,12 +30,19 @@ final class MachineSection {
                         "this node cannot take virtual IPs: its kernel fence is not restored yet",
                         "wait until other programs have loaded their nftables rules, and read the agent's log");
             case MachineDiagnostic.NoKernelFence(var intended, var error) ->
-                FindingCode.NO_KERNEL_FENCE.of(
-                        intended ? Severity.INFO : Severity.WARNING,
-                        "the kernel fence is not armed, so failover takes longer: " + error,
-                        intended
-                                ? "remove kernel-fence from the configuration"
-                                : "run 'quorumvip doctor' on this node");
+                intended
+                        ? FindingCode.NO_KERNEL_FENCE.of(
+                                Severity.INFO,
+                                "the kernel fence is not armed, so failover takes longer: " + error,
+                                "remove kernel-fence from the configuration")
+                        : FindingCode.NO_KERNEL_FENCE.of(
+                                "this node holds no virtual IPs, because its kernel fence cannot be armed: " + error,
+                                "run 'quorumvip doctor' on this node. If its kernel has no nftables, set 'kernel-fence: off'");
+            case MachineDiagnostic.FenceUsesTransactions(var fault) ->
+                FindingCode.FENCE_USES_TRANSACTIONS.of(
+                        "this node may lose its virtual IPs while another program loads many nftables rules: "
+                                + FenceText.cause(fault),
+                        FenceText.remedy(fault));
             case MachineDiagnostic.FenceFails(var family, var fault, var error, var vips) ->
                 FindingCode.FENCE_FAILING
                         .of(
@@ -68,8 +76,8 @@ final class MachineSection {
                         .forVips(vips);
             case MachineDiagnostic.PortsNotLimited(var error) ->
                 FindingCode.PORTS_NOT_LIMITED.of(
-                        "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: "
-                                + error,
+                        "the port filter could not be set up, so this node cannot hold virtual IPs that need it: "
+                                + error.orElse("nftables is not available"),
                         READ_LOG);
             case MachineDiagnostic.NoEgress(var error) ->
                 FindingCode.NO_EGRESS.of(
@@ -77,6 +85,10 @@ final class MachineSection {
                                 + error,
                         READ_LOG);
             case MachineDiagnostic.DiskTrouble disk -> disk(disk);
+            case MachineDiagnostic.DiskReserveInUse() ->
+                FindingCode.DISK_FAILING.of(
+                        "this node's disk is full, so the agent is using its reserve, which lasts for a few failovers",
+                        FREE_SPACE);
             case MachineDiagnostic.InterfaceDown(var iface) ->
                 FindingCode.INTERFACE_DOWN.of(
                         "interface " + iface + " is missing, down or without carrier: this node cannot hold VIPs",
@@ -108,10 +120,6 @@ final class MachineSection {
                 FindingCode.FOREIGN_SUBNET.of(
                         "no node is known to have an address in " + subnet + ", the subnet of " + Names.vips(vips),
                         "if the subnet is correct, make sure that clients in other subnets have a route to it");
-            case Plain.PLAINTEXT_ACCEPTED ->
-                FindingCode.CLUSTER_PORT.of(
-                        "anyone who can connect to the cluster's TCP port can write to the Raft log in plaintext, because the cluster is below feature level 3",
-                        "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The cluster then reaches level 3 after the delay set in 'downgrade-window'");
             case MachineDiagnostic.OtherSecret(var peer) ->
                 FindingCode.CLUSTER_PORT.of(
                         "the agent at " + peer.getHostAddress()
@@ -217,7 +225,7 @@ final class MachineSection {
                 FindingCode.DISK_SLOW.of(
                         "this node's disk is slow: a sync takes 100 ms or more, and a failover may wait for up to ten syncs",
                         "find the process that keeps the disk busy, or move the data directory to a faster disk");
-            case FULL -> unwritable("is full", disk, "free space on the file system of the data directory");
+            case FULL -> unwritable("is full", disk, FREE_SPACE);
             case READ_ONLY -> unwritable("is read-only", disk, repair + ". Then remount the file system read-write");
             case FAILING ->
                 unwritable(

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** Why a cluster tolerates no failure, and what to do about it. */
 public final class ToleranceText {
+    static final String CHECK_LOG_PATH =
+            "if this persists, check the MTU and the TCP connections between the voters, and read that agent's log";
+
     private ToleranceText() {}
 
     public static FailureTolerance of(Tolerance tolerance) {
@@ -59,6 +62,7 @@ public final class ToleranceText {
             case UNPROVEN -> "a failover has not been rehearsed on " + nodes + " yet; wait a few seconds";
             case DISK ->
                 "the disk of " + nodes + " cannot be written. Free space there, repair the disk, or add a machine";
+            case WITHOUT_LOG -> "the log does not reach " + nodes + ". " + Names.capitalized(CHECK_LOG_PATH);
             case DISTANT ->
                 "the round trip to " + nodes + " is too long for a failover. "
                         + Names.capitalized(slowerTiming(limit.leaseNeeded()));

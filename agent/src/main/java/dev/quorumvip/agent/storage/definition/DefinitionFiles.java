@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.runtime.files.YamlFile;
@@ -19,9 +20,8 @@ import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VirtualIpManifest;
+import dev.quorumvip.files.SmallFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,8 +40,6 @@ import java.util.stream.Stream;
  * or a single definition, which is named after the file. The path {@code -} is standard input.
  */
 public final class DefinitionFiles {
-    /** The maximum file size: enough for thousands of definitions, and SnakeYAML's own limit. */
-    private static final int LARGEST = 3 * 1024 * 1024;
 
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final String ALL = "vips";
@@ -161,7 +159,7 @@ public final class DefinitionFiles {
 
     private static List<YamlValue> documents(Path file) throws IOException {
         try {
-            List<YamlValue> documents = YamlFile.documents(SavedText.decode(content(file)));
+            List<YamlValue> documents = YamlFile.manyDocuments(SavedText.decode(content(file)));
             if (documents.isEmpty()) {
                 throw new IOException(shown(file) + " is empty");
             }
@@ -172,22 +170,15 @@ public final class DefinitionFiles {
     }
 
     private static byte[] content(Path file) throws IOException {
-        byte[] content;
-        if (file.equals(STANDARD_INPUT)) {
-            content = System.in.readNBytes(LARGEST + 1);
-        } else if (!Files.exists(file) || Files.isDirectory(file)) {
+        boolean piped = file.equals(STANDARD_INPUT);
+        if (!piped && (!Files.exists(file) || Files.isDirectory(file))) {
             throw new IOException(file + " is not a file");
-        } else {
-            try (InputStream in = Files.newInputStream(file)) {
-                content = in.readNBytes(LARGEST + 1);
-            } catch (AccessDeniedException e) {
-                throw new IOException(file + " cannot be read: permission denied", e);
-            }
         }
-        if (content.length > LARGEST) {
-            throw new IOException(shown(file) + " is larger than " + LARGEST + " bytes");
+        try {
+            return piped ? SmallFile.read(System.in) : SmallFile.read(file);
+        } catch (IOException e) {
+            throw new IOException(shown(file) + " cannot be read: " + FileErrors.cause(e), e);
         }
-        return content;
     }
 
     /**

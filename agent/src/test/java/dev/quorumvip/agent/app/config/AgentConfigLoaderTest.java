@@ -141,7 +141,7 @@ class AgentConfigLoaderTest {
                 .flag(ConfigKey.ZONE_LABEL, "example.org/row")
                 .flag(ConfigKey.MAX_VOTERS, "3")
                 .flag(ConfigKey.DRAIN_ON_STOP, "true")
-                .flag(ConfigKey.DOWNGRADE_WINDOW, "24h")
+                .flag(ConfigKey.DOWNGRADE_WINDOW, "48h")
                 .flag(ConfigKey.ALLOW_EXEC_CHECKS, "true")
                 .flag(ConfigKey.CLUSTER_SECRET_FILE, secret.toString())
                 .flag(ConfigKey.FAILOVER_PROFILE, "conservative")
@@ -167,7 +167,7 @@ class AgentConfigLoaderTest {
                 .contains(new ClusterSecret("0123456789abcdef".getBytes(StandardCharsets.UTF_8)));
         assertThat(config.failoverProfile()).isEqualTo(FailoverProfile.CONSERVATIVE);
         assertThat(config.timing()).isEqualTo(new LeaseTiming(Duration.ofMillis(1500), Duration.ofMillis(250)));
-        assertThat(config.downgradeWindow()).isEqualTo(Duration.ofDays(1));
+        assertThat(config.downgradeWindow()).isEqualTo(Duration.ofDays(2));
         assertThat(config.rtPriority()).isEqualTo(20);
         assertThat(config.arpRateLimit()).isEqualTo(12);
         assertThat(config.logFormat()).isEqualTo(LogFormat.JSON);

@@ -241,17 +241,6 @@ class TypedValuesTest {
                 .hasToString("192.0.2.2:8800");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 0, 1", "false, 1, 0"})
-    void onlyAMemberStartsWithNamesThatDoNotResolve(boolean joined, int problems, int warnings) {
-        SettingReader reader = SettingReader.of(
-                new ConfigFlags(Map.of(ConfigKey.JOIN, "a.example,nobody"), Optional.empty()), Map.of());
-        assertThat(new PeerRules(reader, NAMES, () -> joined).readJoin(Optional.empty()))
-                .hasSize(1);
-        assertThat(reader.problems()).hasSize(problems);
-        assertThat(reader.warnings()).hasSize(warnings);
-    }
-
     @Test
     void allowsExactlyTheListedCommands() throws Exception {
         AllowedCommands allowed = load("""

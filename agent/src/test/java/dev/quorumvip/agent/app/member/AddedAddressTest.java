@@ -5,7 +5,6 @@ import static dev.quorumvip.agent.testkit.Sample.B;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -42,7 +41,6 @@ class AddedAddressTest {
         bench.confirm();
         bench.log.lead(false, B);
         bench.log.append(
-                new Command.RaiseLevel(FeatureLevel.THIRD),
                 new Command.SetVip("web", VipDefinition.of(ONE)),
                 new Command.Assign("web", session(A, 1), TransitionReason.FIRST_ASSIGNMENT, 0));
         bench.moved();

@@ -234,7 +234,8 @@ class ClusterStatusReportTest {
                         SessionState.OPEN,
                         true,
                         true,
-                        true));
+                        true,
+                        null));
         assertThat(member(B).live()).isTrue();
         assertThat(member(C).live()).isFalse();
         assertThat(member(C).session()).isEqualTo(SessionState.NONE);
@@ -266,7 +267,7 @@ class ClusterStatusReportTest {
                         "FIRST_ASSIGNMENT",
                         Instant.ofEpochMilli(1_000),
                         12L,
-                        new TransitionTimes(0, 3L, 8, 11, 12L)));
+                        new TransitionTimes(0, 3L, 8, 11, 12L, null, null)));
     }
 
     @Test

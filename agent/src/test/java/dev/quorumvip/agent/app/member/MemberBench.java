@@ -6,6 +6,7 @@ import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.address;
 import static dev.quorumvip.agent.testkit.Sample.session;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
@@ -204,6 +205,11 @@ final class MemberBench implements AutoCloseable {
         @Override
         public void removed() {
             told.add("removed");
+        }
+
+        @Override
+        public void rolledBack(ClusterAddress witness) {
+            throw new AssertionError("taken for rolled back");
         }
 
         @Override

@@ -7,7 +7,6 @@ import static dev.quorumvip.agent.testkit.Sample.address;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.Command;
 import java.time.Duration;
@@ -34,14 +33,7 @@ class RenewalsTest {
     }
 
     @Test
-    void asksAllVotersWhileAgentsOfRelease010MayBeMembers() {
-        leaderRenewsInACalmCluster();
-        assertThat(bench.outbox.takeAddressees(Message.Renew.class)).containsExactly(address(B), address(C));
-    }
-
-    @Test
-    void asksTheLeaderAloneFromFeatureLevelTwoOn() {
-        bench.log.append(new Command.RaiseLevel(new FeatureLevel(2)));
+    void asksTheLeaderAloneInACalmCluster() {
         leaderRenewsInACalmCluster();
         assertThat(bench.outbox.takeAddressees(Message.Renew.class)).containsExactly(address(B));
     }

@@ -2,12 +2,12 @@ package dev.quorumvip.agent.app.member;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
+import static dev.quorumvip.agent.testkit.Sample.C;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.address;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -75,15 +75,13 @@ class StrayWatchTest {
     }
 
     @Test
-    void theVotersThatCanReadItAreToldWhereItIs() {
-        bench.loop.run(
-                () -> bench.cluster().received(B, address(B), new Message.AskLevel(CLUSTER, FeatureLevel.FIRST)));
+    void theVotersAreToldWhereItIs() {
         put();
         bench.loop.advance(SOON);
         List<Sent> sent = bench.outbox.take();
         assertThat(sent.stream().filter(each -> each.message() instanceof Message.Strays))
                 .extracting(Sent::to)
-                .containsExactly(address(B));
+                .containsExactly(address(B), address(C));
         assertThat(sent)
                 .extracting(Sent::message)
                 .contains(new Message.Strays(CLUSTER, session(A, 1), List.of(new Stray(WEB, "eth0"))));

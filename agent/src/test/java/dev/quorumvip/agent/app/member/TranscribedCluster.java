@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.app.warmup.WarmUpLog;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -60,7 +59,7 @@ final class TranscribedCluster {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int ETH0 = 3;
 
-    private final WarmUpLog log = new WarmUpLog();
+    private final InstantLog log = new InstantLog();
     private final SortedMap<String, Machine> machines = new TreeMap<>();
     private final AgentMetrics metrics = new AgentMetrics(AgentMetrics.newRegistry(), "transcript");
     private final Map<String, String> saidLast = new HashMap<>();
@@ -234,6 +233,7 @@ final class TranscribedCluster {
             case Command.Revoke revoke -> "revoke " + revoke.vip() + " " + revoke.reason();
             case Command.Release release ->
                 "release " + release.vip() + " by " + name(release.session()) + " " + release.reason();
+            case Command.RecordClaim claim -> "record-claim " + claim.vip();
             case Command.RecordTiming timing ->
                 "record-timing " + timing.vip() + ": announced "
                         + timing.timing().outageMillis() + " ms after its cause was detected";
@@ -432,6 +432,11 @@ final class TranscribedCluster {
         @Override
         public void removed() {
             tell(name + " knows that it was removed");
+        }
+
+        @Override
+        public void rolledBack(ClusterAddress witness) {
+            throw new AssertionError("taken for rolled back");
         }
 
         @Override

@@ -2,31 +2,40 @@ package dev.quorumvip.agent.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
+import dev.quorumvip.agent.linux.nftables.OwnerSocket;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.testkit.VethPair;
 import dev.quorumvip.api.FenceLayer;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which fence an agent gets on a machine whose kernel accepts the rules, but does not carry all commands out. */
+/** Which fence an agent gets on a machine that lacks something. */
 class FenceSetupTest {
     @AutoClose
     private final VethPair net = VethPair.create();
@@ -35,19 +44,63 @@ class FenceSetupTest {
     @SuppressWarnings("NullAway.Init")
     private Path data;
 
-    @Test
-    void fallsBackWhileLoIsDown() throws Exception {
-        net.ipNear("link set lo down");
-        assertFallsBack("ip link set lo up");
-        net.ipNear("link set lo up");
+    @ParameterizedTest
+    @ValueSource(strings = {"down", "arp off"})
+    void fencesDespiteAnUnusableLo(String setting) throws Exception {
+        net.ipNear("link set lo " + setting);
         assertFences("192.0.2.10");
     }
 
     @ParameterizedTest
     @CsvSource({"arp, input", "ip, prerouting"})
-    void fallsBackWhereCommandsHaveNoEffect(String family, String hook) throws Exception {
+    void fencesWhereCommandsAreFiltered(String family, String hook) throws Exception {
         dropAll(family, hook);
-        assertFallsBack("packets on the interface lo are dropped");
+        assertFences("192.0.2.10");
+    }
+
+    /** The obstacle is a table of the fence's name that a running nft owns. */
+    @Test
+    @Tag("owned-tables")
+    void opensNoGateUntilARetryArmsTheFence() throws Exception {
+        List<InetAddress> vip = List.of(InetAddress.ofLiteral("192.0.2.10"));
+        String owned = "add table ip quorumvip_8800 { flags owner; }";
+        assumeTrue(
+                net.inNear(() -> new ProcessBuilder("nft", owned).start().waitFor()) == 0,
+                "skipped: this kernel has no owned tables");
+        Process nft = net.inNear(() -> new ProcessBuilder("nft", "--interactive")
+                .redirectOutput(Redirect.DISCARD)
+                .start());
+        try (AgentTables tables = net.inNear(AgentTables::open)) {
+            nft.outputWriter().append(owned).append('\n').flush();
+            await(() -> !tables.names().isEmpty());
+            assertThatThrownBy(() -> arm("required"))
+                    .isInstanceOf(AgentStartException.class)
+                    .hasMessageContaining("EPERM");
+            try (Fence fence = arm("auto")) {
+                assertThat(fence.plan())
+                        .isEqualTo(FencePlan.byKernelFence(config("auto").timing()));
+                assertThat(fence.isArmed("nftables")).isFalse();
+                assertThat(fence.gates().whyUnavailable()).get().asString().contains("EPERM");
+                assertThat(fence.gates().isArmed() || fence.gates().guard(vip)).isFalse();
+                fence.gates().cover(new Coverage(Set.copyOf(vip), Set.of()));
+
+                nft.destroy();
+                await(fence.gates()::isArmed);
+
+                assertThat(fence.layers()).allMatch(FenceLayer::armed);
+                await(() -> tables.fencedVips().containsAll(vip));
+            }
+        } finally {
+            nft.destroy();
+        }
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        while (!condition.call()) {
+            assertThat(System.nanoTime() - deadline).as("still waiting").isNegative();
+            Thread.sleep(50);
+        }
     }
 
     @Test
@@ -69,23 +122,6 @@ class FenceSetupTest {
         net.ipNear("netns exec " + net.near() + " nft -- " + filter.formatted(family, hook));
     }
 
-    private void assertFallsBack(String advice) throws Exception {
-        try (Fence fence = arm("auto");
-                AgentTables tables = net.inNear(AgentTables::open)) {
-            assertThat(fence.plan())
-                    .isEqualTo(FencePlan.byAddressLifetime(config("auto").timing()));
-            assertThat(fence.layers())
-                    .filteredOn(layer -> !layer.armed())
-                    .singleElement()
-                    .returns("nftables", FenceLayer::layer)
-                    .satisfies(layer -> assertThat(layer.detail()).contains(advice));
-            assertThat(tables.names()).isEmpty();
-        }
-        assertThatThrownBy(() -> arm("required"))
-                .isInstanceOf(AgentStartException.class)
-                .hasMessageContaining(advice);
-    }
-
     private void assertFences(String... addresses) throws Exception {
         try (Fence fence = arm("auto")) {
             assertThat(fence.layers()).allMatch(FenceLayer::armed);
@@ -98,7 +134,7 @@ class FenceSetupTest {
 
     private Fence arm(String mode) throws Exception {
         AgentConfig config = config(mode);
-        return net.inNear(() -> FenceSetup.arm(config, System::nanoTime));
+        return net.inNear(() -> FenceSetup.arm(config, OwnerSocket.NONE, System::nanoTime));
     }
 
     private AgentConfig config(String mode) throws Exception {

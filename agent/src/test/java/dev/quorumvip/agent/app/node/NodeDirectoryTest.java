@@ -92,7 +92,7 @@ class NodeDirectoryTest {
     @Test
     void aNodeThatIsToldGoesOnAsAnotherWhereItsAddressIsAnother() throws Exception {
         NodeId first = live(awaiting(A), data -> data.membership().write(MEMBER));
-        assertThat(live(awaiting(A), data -> assertThat(data.boot()).isEqualTo(2)))
+        assertThat(live(awaiting(A), data -> assertThat(data.boot()).isPositive()))
                 .isEqualTo(first);
         NodeId second = live(awaiting(B), data -> {
             assertThat(data.membership().value()).isEmpty();
@@ -262,7 +262,7 @@ class NodeDirectoryTest {
         assertThat(live(founder, data -> {})).isEqualTo(template);
         NodeId moved = live(config(B, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B)), data -> {
             assertThat(data.former()).isEmpty();
-            assertThat(data.boot()).isEqualTo(1);
+            assertThat(data.boot()).isPositive();
         });
         assertThat(moved).isNotEqualTo(template);
         machine = marks("id", "2", "mac", "b");

@@ -94,8 +94,9 @@ class MonotonicRawClockTest {
     }
 
     @Test
-    void shortensTimeoutsOfTheKernelIfNtpMaySlowItsClock() {
+    void alwaysShortensKernelTimeoutsBecauseNtpMayStartAtAnyTime() {
         assertThat(clock.timeoutWithin(1_000)).as("just booted").isEqualTo(899);
-        assertThat(new MonotonicRawClock().timeoutWithin(1_000)).isIn(899L, 1_000L);
+        pass(Duration.ofDays(1).toNanos());
+        assertThat(clock.timeoutWithin(1_000)).as("a day later").isEqualTo(899);
     }
 }

@@ -1,9 +1,8 @@
 package dev.quorumvip.agent.linux.nftables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;
@@ -101,7 +100,8 @@ class FenceWatchTest {
         try (ServerSocket listener = net.inNear(() -> new ServerSocket(8080));
                 Socket _ = net.inFar(() -> new Socket(WEB, 80));
                 Socket _ = listener.accept();
-                FenceWatch watch = net.inNear(() -> new FenceWatch(fence, TABLE, new Ruleset(), worker))) {
+                NftChannel kernel = net.inNear(() -> NftChannel.open(TABLE));
+                FenceWatch watch = net.inNear(() -> new FenceWatch(fence, kernel, new Ruleset(), worker))) {
             Callable<Set<InetAddress>> round = () -> {
                 watch.round();
                 return tables.fencedVips();
@@ -148,12 +148,12 @@ class FenceWatchTest {
     }
 
     @Test
-    void reportsAFailureOnlyWhileCommandsDoNotArrive() throws Exception {
+    void usesTransactionsOnlyWhilePacketsDoNotArrive() throws Exception {
         net.ipNear("link set lo down");
-        assertThatIOException().isThrownBy(() -> fence.guard(List.of(WEB)));
-        assertThat(fence.failure(AddressFamily.IPV4)).isPresent();
+        assertThat(fence.guard(List.of(WEB))).isTrue();
+        assertThat(fence.whyTransactions()).contains(FenceFault.LOOPBACK_DOWN);
         net.ipNear("link set lo up");
-        await(() -> fence.failure(AddressFamily.IPV4).isEmpty());
+        await(() -> fence.whyTransactions().isEmpty());
         assertThat(fence.guard(List.of(WEB))).isTrue();
     }
 
@@ -162,7 +162,8 @@ class FenceWatchTest {
     }
 
     private NftFence start() throws Exception {
-        return net.inNear(() -> NftFence.watched(TABLE, Optional.empty(), PATIENCE, System::nanoTime));
+        return net.inNear(
+                () -> NftFence.watched(TABLE, Optional.empty(), OwnerSocket.NONE, PATIENCE, System::nanoTime));
     }
 
     private void awaitFenced(Set<InetAddress> expected) throws Exception {

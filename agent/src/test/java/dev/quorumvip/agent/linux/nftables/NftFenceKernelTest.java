@@ -13,7 +13,6 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.KernelFence.Failure;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
-import dev.quorumvip.agent.status.catalogue.FenceText;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -267,23 +266,13 @@ class NftFenceKernelTest {
     }
 
     @Test
-    void removesTheTableOfAnEarlierRelease() throws Exception {
-        try (NftChannel earlier = net.inNear(() -> NftChannel.open(TABLE))) {
-            earlier.commit(List.of(new NftChange.NewTable(Nft.NFPROTO_NETDEV)));
-            net.inNear(() -> NftFence.open(TABLE, LONG, System::nanoTime)).close();
-            assertThat(earlier.commitUnlessMissing(List.of(new NftChange.DeleteTable(Nft.NFPROTO_NETDEV))))
-                    .isPresent();
-        }
-    }
-
-    @Test
     void theTableOfAnEarlierLifeIsRemovedForOneThatDoesWithout() throws Exception {
         InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
         fence.guard(List.of(ip));
         net.inNear(() -> {
-            NftFence.removeLeftover(TABLE);
-            NftFence.removeLeftover(TABLE);
-            NftFence.removeLeftover("quorumvip_1");
+            NftFence.removeLeftover(TABLE, OwnerSocket.NONE);
+            NftFence.removeLeftover(TABLE, OwnerSocket.NONE);
+            NftFence.removeLeftover("quorumvip_1", OwnerSocket.NONE);
             return true;
         });
         assertThat(reaches(ip)).isTrue();
@@ -322,9 +311,10 @@ class NftFenceKernelTest {
 
     /** The kernel's part of the argument: wherever the process stops, what it sends afterwards has no effect. */
     @ParameterizedTest
-    @EnumSource(PacketFamily.class)
-    void aCommandNeedsItsPermitAndAnExtensionNeedsALease(PacketFamily family) throws Exception {
+    @CsvSource({"ARP, LOOPBACK", "IPV4, LOOPBACK", "IPV6, LOOPBACK", "ARP, TRANSACTION", "IPV6, TRANSACTION"})
+    void aCommandNeedsItsPermitAndAnExtensionNeedsALease(PacketFamily family, PacketPath.Route route) throws Exception {
         try (Commands own = new Commands(family)) {
+            own.path.use(family, route);
             Key expired = own.permit(1);
             await(() ->
                     own.path.find(family, FenceTable.PERMITS, List.of(expired)).isEmpty());
@@ -459,25 +449,51 @@ class NftFenceKernelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"arp off, arp on, LOOPBACK_WITHOUT_ARP", "down, up, LOOPBACK_DOWN", "mtu 40, mtu 65536, FILTERED"})
-    void namesWhatBlocksIpv4AndGoesOnWithIpv6(String setting, String repair, FenceFault fault) throws Exception {
-        open(LONG, SIX);
+    @CsvSource({
+        "arp off, LOOPBACK_WITHOUT_ARP, false",
+        "arp off, LOOPBACK_WITHOUT_ARP, true",
+        "down, LOOPBACK_DOWN, false",
+        "mtu 40, FILTERED, true"
+    })
+    void usesTransactionsWherePacketsDoNotArrive(String setting, FenceFault fault, boolean beforeStart)
+            throws Exception {
+        List<InetAddress> ips = List.of(FOUR, SIX);
+        if (!beforeStart) {
+            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips))
+                    .isTrue();
+        }
         net.ipNear("link set lo " + setting);
+        if (beforeStart) {
+            useLease(LONG);
+            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips))
+                    .isTrue();
+        }
 
-        assertThat(fence.rehearse(AddressFamily.IPV4, in(LONG))).isFalse();
-        assertThat(fence.failure(AddressFamily.IPV4).map(Failure::cause)).contains(fault);
-        assertThatIOException()
-                .isThrownBy(() -> fence.guard(List.of(FOUR)))
-                .withMessageContaining(FenceText.cause(fault));
-        assertThatIOException()
-                .isThrownBy(() -> net.inNear(() -> NftFence.open("quorumvip_8801", LONG, System::nanoTime)))
-                .withMessageContaining(FenceText.remedy(fault));
         assertThat(fence.extend(in(LONG))).isTrue();
-        assertThat(fence.failure(AddressFamily.IPV6)).isEmpty();
+        assertThat(fence.extend(in(LONG))).as("no family has lapsed").isTrue();
+        assertThat(fence.whyTransactions()).contains(fault);
+        for (InetAddress ip : ips) {
+            assertThat(reaches(ip)).isTrue();
+            fence.shut(List.of(ip));
+            assertThat(reaches(ip)).isFalse();
+            assertThat(fence.rehearse(AddressFamily.of(ip), in(LONG))).isTrue();
+            fence.remove(List.of(ip));
+            assertThat(reaches(ip)).isTrue();
+        }
+    }
 
-        net.ipNear("link set lo " + repair);
-        assertThat(fence.rehearse(AddressFamily.IPV4, in(LONG))).isTrue();
-        assertThat(fence.failure(AddressFamily.IPV4)).isEmpty();
+    @Test
+    void aLeaseThatTransactionsSetEndsInTimeAndCannotBeExtendedAfterwards() throws Exception {
+        net.ipNear("link set lo arp off");
+        useLease(SHORT.multipliedBy(6));
+        open(SHORT, FOUR);
+        Thread.sleep(SHORT);
+        try (Ruleset ruleset = net.inNear(Ruleset::new)) {
+            assertThat(ruleset.keys(new Ruleset.Table(PacketFamily.ARP.number(), TABLE), FenceTable.LEASE))
+                    .isEmpty();
+        }
+        assertThat(fence.extend(in(LONG))).isFalse();
+        assertThat(reaches(FOUR)).isFalse();
     }
 
     private void sysctl(String name, int value) throws Exception {
@@ -489,13 +505,13 @@ class NftFenceKernelTest {
         private static final String OWN = "quorumvip_8801";
 
         final NftChannel kernel = net.inNear(() -> NftChannel.open(OWN));
-        final PacketPath path = net.inNear(() -> LoopbackPath.open(OWN));
         private final CommandChain chain = CommandChain.forLease(LONG);
+        final PacketPath path = net.inNear(() -> LoopbackPath.open(kernel, chain));
         private final PacketFamily family;
 
         Commands(PacketFamily family) throws Exception {
             this.family = family;
-            kernel.commit(FenceTable.anew(new FenceTable.Content(OWN, Optional.empty(), chain, List.of(), List.of())));
+            kernel.commit(FenceTable.anew(new FenceTable.Content(OWN, Optional.empty(), chain, List::of, List.of())));
         }
 
         Key permit(int number) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import dev.quorumvip.agent.model.ClockSlew;
 import dev.quorumvip.agent.model.SettableClock;
 import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.serving.address.AddressFamily;
@@ -33,6 +34,9 @@ class NftFenceTest {
     private static final Duration LEASE = Duration.ofMillis(500);
     private static final Duration PERMIT = Duration.ofMillis(CommandChain.PERMITS.getFirst());
 
+    /** No step is longer than the lease without this margin for NTP. */
+    private static final Duration SLEW = LEASE.minusNanos(ClockSlew.within(LEASE.toNanos()));
+
     private final SettableClock clock = new SettableClock();
     private Runnable pauseBefore = () -> {};
     private Runnable pauseAfter = () -> {};
@@ -56,9 +60,9 @@ class NftFenceTest {
     void theKernelClosesAGateBeforeTheDeadline(String address) throws Exception {
         InetAddress ip = ip(address);
         open(LEASE, ip);
-        clock.advance(LEASE.minus(PERMIT).minusMillis(10));
+        clock.advance(LEASE.minus(SLEW).minus(PERMIT).minusMillis(10));
         assertThat(kernel.passes(ip)).isTrue();
-        clock.advance(PERMIT.plusMillis(10));
+        clock.advance(SLEW.plus(PERMIT).plusMillis(10));
         assertThat(kernel.passes(ip)).isFalse();
     }
 
@@ -145,7 +149,7 @@ class NftFenceTest {
         NavigableSet<Integer> steps =
                 CommandChain.forLease(Duration.ofMillis(lease)).steps();
         assertThat(steps).hasSizeLessThan(25).allMatch(step -> step >= FenceTable.TICK.toMillis());
-        for (int wanted = steps.first(); wanted < lease - PERMIT.toMillis(); wanted++) {
+        for (int wanted = steps.first(); wanted < ClockSlew.within(lease) - PERMIT.toMillis(); wanted++) {
             assertThat(steps.floor(wanted)).isGreaterThanOrEqualTo(wanted - lease / 16 - 1);
         }
     }
@@ -215,6 +219,24 @@ class NftFenceTest {
         assertThat(kernel.isGuarded(WEB6)).isTrue();
         assertThat(fence.grant(List.of(WEB6))).as("no lease runs there").isFalse();
         assertThat(kernel.passes(WEB6)).isFalse();
+    }
+
+    @Test
+    void aLeaseContinuesInTablesThatWereRestoredBeforeAnyCallFailed() throws Exception {
+        open(LEASE, WEB, DB);
+        fence.shut(List.of(DB));
+        kernel.flushRuleset();
+        clock.advance(LEASE.dividedBy(2));
+        restore();
+        assertThat(kernel.passes(WEB)).isTrue();
+        assertThat(kernel.passes(DB)).isFalse();
+        clock.advance(LEASE.dividedBy(2));
+        assertThat(kernel.passes(WEB)).as("the deadline is the same").isFalse();
+
+        kernel.flushRuleset();
+        restore();
+        assertThat(kernel.passes(WEB)).as("restored after the deadline").isFalse();
+        assertThat(fence.extend(in(LEASE))).isFalse();
     }
 
     /** Otherwise the saved gates would apply, and VIPs that were acquired later would have none. */
@@ -301,7 +323,7 @@ class NftFenceTest {
         int[] calls = {0};
         pauseBefore = () -> clock.advance(calls[0] < pauses.length ? pauses[calls[0]++] : Duration.ZERO);
         assertThat(fence.extend(deadline)).isTrue();
-        clock.advance(Duration.ofNanos(deadline - clock.nanos()).minusMillis(30));
+        clock.advance(Duration.ofNanos(deadline - clock.nanos()).minus(SLEW).minusMillis(30));
         assertThat(kernel.passes(WEB)).isTrue();
     }
 
@@ -495,6 +517,7 @@ class NftFenceTest {
                 case 1 -> kernel.dropCommands(AddressFamily.IPV4, FenceFault.FILTERED);
                 case 2 -> kernel.dropCommands(AddressFamily.IPV6, FenceFault.IPV6_DISABLED);
                 case 3, 4, 5, 6, 7, 8 -> kernel.repair();
+                case 9 -> kernel.disableArpOnLoopback();
                 default -> {}
             }
         };

@@ -13,6 +13,8 @@ import java.net.SocketTimeoutException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,7 @@ class NftPortFilterTest {
         net.ipNear("address add 2001:db8::10/128 dev eth0 nodad noprefixroute");
         net.ipFar("address add 192.0.2.2/24 dev eth0");
         net.ipFar("address add 2001:db8::2/64 dev eth0 nodad");
-        filter = net.inNear(() -> NftPortFilter.open(TABLE));
+        filter = net.inNear(() -> NftPortFilter.open(TABLE, OwnerSocket.NONE));
     }
 
     @AfterEach
@@ -81,7 +83,7 @@ class NftPortFilterTest {
         InetAddress vip = InetAddress.ofLiteral("192.0.2.10");
         filter.write(Map.of(vip, PORTS));
         filter.look();
-        net.inNear(() -> NftPortFilter.open(TABLE)).close();
+        net.inNear(() -> NftPortFilter.open(TABLE, OwnerSocket.NONE)).close();
         assertThat(reaches(vip, OTHER)).isTrue();
         filter.look();
         assertThat(reaches(vip, OTHER)).isFalse();
@@ -95,10 +97,22 @@ class NftPortFilterTest {
         }
         InetAddress vip = InetAddress.ofLiteral("192.0.2.10");
         many.put(vip, PORTS);
+        filter.write(Map.of(vip, Set.of(Port.parse(OTHER + "/UDP"))));
         filter.write(many);
         assertThat(filter.lasts()).as("what was written counts as intact").isTrue();
         assertThat(filter.problem()).isEmpty();
         assertThat(reaches(vip, OPEN)).isTrue();
+        assertThat(reaches(vip, OTHER)).isFalse();
+    }
+
+    @Test
+    void reportsLimitsOnlyWhenTheKernelHasThem() throws Exception {
+        InetAddress vip = InetAddress.ofLiteral("192.0.2.10");
+        CompletableFuture<Map<InetAddress, Set<Port>>> inKernel = new CompletableFuture<>();
+
+        filter.limit(Map.of(vip, PORTS), inKernel::complete);
+
+        assertThat(inKernel.get(30, TimeUnit.SECONDS)).isEqualTo(Map.of(vip, PORTS));
         assertThat(reaches(vip, OTHER)).isFalse();
     }
 

@@ -40,6 +40,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     private final Map<PacketFamily, FenceFault> dropped = new EnumMap<>(PacketFamily.class);
     private final Map<AddressFamily, Integer> delayInPauses = new EnumMap<>(AddressFamily.class);
     private boolean ipv6OnLoopback = true;
+    private boolean arpOnLoopback = true;
     private int pauses;
     private int tablesCreated;
     private int commands;
@@ -89,6 +90,14 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
         });
     }
 
+    /** Does what {@link FenceWatch} does every few seconds. */
+    public void recover(NftFence fence) {
+        unlocked(() -> {
+            fence.recoverIfIdle();
+            return true;
+        });
+    }
+
     /** Lets transactions through meanwhile. */
     <T> T unlocked(Callable<T> work) {
         locked = false;
@@ -114,7 +123,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
         this.pause = pause;
     }
 
-    /** From now on the commands for this family are lost. With NOARP, only those for ARP are. */
+    /** From now on the commands for this family are lost on every route. With NOARP, only those for ARP are. */
     public void dropCommands(AddressFamily family, FenceFault cause) {
         PacketFamily.of(family).stream()
                 .filter(each -> cause != FenceFault.LOOPBACK_WITHOUT_ARP || each == PacketFamily.ARP)
@@ -126,6 +135,11 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
         delayInPauses.put(family, pauses);
     }
 
+    /** From now on the commands for ARP work only as transactions. */
+    public void disableArpOnLoopback() {
+        arpOnLoopback = false;
+    }
+
     void disableIpv6OnLoopback() {
         ipv6OnLoopback = false;
     }
@@ -133,6 +147,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     /** Commands are no longer lost or slow. */
     public void repair() {
         dropped.clear();
+        arpOnLoopback = true;
         delayInPauses.clear();
     }
 
@@ -233,6 +248,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
         pauses = 0;
         Route route = routes.getOrDefault(command.family(), Route.LOOPBACK);
         boolean lost = dropped.containsKey(command.family())
+                || (command.family() == PacketFamily.ARP && route == Route.LOOPBACK && !arpOnLoopback)
                 || (command.family() == PacketFamily.IPV6 && route == Route.LOOPBACK && !ipv6OnLoopback);
         if (!lost) {
             backlog.add(command);
@@ -248,7 +264,9 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
 
     @Override
     public FenceFault diagnose(PacketFamily family) {
-        return dropped.getOrDefault(family, FenceFault.FILTERED);
+        return dropped.getOrDefault(
+                family,
+                family == PacketFamily.ARP && !arpOnLoopback ? FenceFault.LOOPBACK_WITHOUT_ARP : FenceFault.FILTERED);
     }
 
     @Override
@@ -332,7 +350,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
                 handles.computeIfAbsent(family, missing -> ++tablesCreated);
                 yield true;
             }
-            case NftChange.DeleteTable(int family) -> {
+            case NftChange.DeleteTable(int family, boolean withOwnedCopy) -> {
                 boolean was = tables.containsKey(family);
                 setsOf(family).forEach(set -> flush(family, set));
                 Map<Integer, Set<String>> others = new HashMap<>(tables);
@@ -357,6 +375,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
                 keys.forEach(key -> add(new Element(family, set, key), timeoutMillis));
                 yield setsOf(family).contains(set);
             }
+            case NftChange.AddTimer timer -> throw new AssertionError("only commands add timers");
             case NftChange.DeleteElements(int family, String set, List<Key> keys) ->
                 keys.stream().allMatch(key -> delete(new Element(family, set, key)));
             case NftChange.FlushSet(int family, String set) -> {

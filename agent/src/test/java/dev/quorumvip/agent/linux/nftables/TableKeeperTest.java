@@ -19,7 +19,7 @@ class TableKeeperTest {
     private final TableKeeper<String> keeper;
 
     TableKeeperTest() throws NetlinkException {
-        keeper = new TableKeeper<>(kernel, "quorumvip_test", "ports", "cannot write the tables", NOTHING) {
+        keeper = new TableKeeper<>(kernel, "quorumvip_test_ports", "ports", "cannot write the tables", NOTHING) {
             @Override
             List<NftChange> tables(String content) {
                 return List.of();

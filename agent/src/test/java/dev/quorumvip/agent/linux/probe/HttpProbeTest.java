@@ -13,9 +13,14 @@ import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.placement.health.ProbeResult;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.InetAddress;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -42,6 +47,26 @@ class HttpProbeTest {
     void close() throws IOException {
         probes.close();
         server.close();
+    }
+
+    @Test
+    void aResetEndsABodyWithoutALength() throws Exception {
+        InputStream reset = new InputStream() {
+            @Override
+            public int read() throws SocketException {
+                throw new SocketException("Connection reset");
+            }
+
+            @Override
+            public int read(byte[] bytes, int from, int length) throws SocketException {
+                return read();
+            }
+        };
+        InputStream answer = new ByteArrayInputStream("HTTP/1.1 200 OK\r\n\r\nwell".getBytes(StandardCharsets.UTF_8));
+        assertThat(new HttpAnswerReader(new SequenceInputStream(answer, reset))
+                        .read(false)
+                        .body())
+                .isEqualTo("well");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.model.check.TcpCheck;
@@ -10,6 +11,7 @@ import dev.quorumvip.agent.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -29,6 +31,18 @@ class TcpProbeTest {
     @AfterEach
     void close() {
         probes.close();
+    }
+
+    @Test
+    void triesEachAddressOfAHost() throws Exception {
+        InetAddress second = InetAddress.ofLiteral("127.0.0.9");
+        try (ServerSocket server = new ServerSocket(0, 5, second);
+                Socket socket = DeadlineSocket.open(
+                        List.of(InetAddress.ofLiteral("127.0.0.8"), second),
+                        server.getLocalPort(),
+                        new Deadline(System::nanoTime, LONG))) {
+            assertThat(socket.getInetAddress()).isEqualTo(second);
+        }
     }
 
     @Test
@@ -52,6 +66,18 @@ class TcpProbeTest {
                 CheckProbes ofNode = new CheckProbes(node, System::nanoTime)) {
             TcpCheck check = new TcpCheck("tcp", "node.quorumvip", server.getLocalPort(), TestChecks.timeout(LONG));
             assertThat(ofNode.probe(check).run().reason()).isEqualTo("connected");
+        }
+    }
+
+    @Test
+    void connectsToItsOwnNodeInTheRequestedFamily() throws Exception {
+        InetAddress six = InetAddress.ofLiteral("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(six) != null, "the loopback interface has no IPv6 address");
+        try (ServerSocket server = new ServerSocket(0, 5, six)) {
+            assertThat(run("ipv6.node.quorumvip", server.getLocalPort(), LONG).reason())
+                    .isEqualTo("connected");
+            assertThat(run("ipv4.node.quorumvip", server.getLocalPort(), LONG).reason())
+                    .isEqualTo("connection refused");
         }
     }
 

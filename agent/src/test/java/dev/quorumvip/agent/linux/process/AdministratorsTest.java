@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,9 @@ class AdministratorsTest {
                 .reason()
                 .replace("exit status 0: ", "")
                 .strip();
-        Administrators others = new Administrators(1234, group.substring(1), System::nanoTime, PROGRAMS);
+        Administrators others = new Administrators(Set.of(1234L), group.substring(1), System::nanoTime, PROGRAMS);
 
-        assertThat(new Administrators(1234, group, System::nanoTime, PROGRAMS).include(NOBODY))
+        assertThat(new Administrators(Set.of(1234L), group, System::nanoTime, PROGRAMS).include(NOBODY))
                 .isTrue();
         assertThat(others.include(0)).isTrue();
         assertThat(others.include(1234)).isTrue();
@@ -33,11 +34,19 @@ class AdministratorsTest {
     }
 
     @Test
+    void theUserWhoStartedTheAgentWithSudoIsOne() {
+        assertThat(Administrators.starters(0, "1000")).containsOnly(0L, 1000L);
+        assertThat(Administrators.starters(1000, "1000")).containsOnly(1000L);
+        assertThat(Administrators.starters(7, null)).containsOnly(7L);
+        assertThat(Administrators.starters(7, "")).containsOnly(7L);
+    }
+
+    @Test
     void aRemovalFromTheGroupIsNoticed() {
         AtomicLong clock = new AtomicLong();
         AtomicInteger status = new AtomicInteger();
         Administrators administrators = new Administrators(
-                1234,
+                Set.of(1234L),
                 "group",
                 clock::get,
                 (command, environment, timeout) -> new ProgramRunner.Ended(OptionalInt.of(status.get()), ""));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which commands yield. {@code KernelFenceIT} shows that all their threads do. */
 class CommandPriorityTest {
     private static final String IMAGE = "/opt/quorumvip/jre/bin/java -jar /opt/quorumvip/bin/quorumvip ";
-    private static final String PACKAGE = "java -cp agent.jar dev.quorumvip.agent.cli.QuorumVip ";
+    private static final String PACKAGE = "java -cp agent.jar dev.quorumvip.cli.QuorumVip ";
     private static final String ROOT = "0::/\n";
     private static final String SHIM = "0::/system.slice/containerd.service\n";
 

@@ -22,6 +22,17 @@ class ServiceManagerTest {
     }
 
     @Test
+    void findsASocketByNameOnlyIfItWasPassedToThisProcess() {
+        String pid = Long.toString(ProcessHandle.current().pid());
+        Map<String, String> passed = Map.of("LISTEN_PID", pid, "LISTEN_FDNAMES", "other:fence");
+        assertThat(ServiceManager.socket("fence", passed)).hasValue(4);
+        assertThat(ServiceManager.socket("third", passed)).isEmpty();
+        assertThat(ServiceManager.socket("fence", Map.of("LISTEN_PID", pid + "0", "LISTEN_FDNAMES", "fence")))
+                .isEmpty();
+        assertThat(ServiceManager.socket("fence", Map.of())).isEmpty();
+    }
+
+    @Test
     void reportsThatTheServiceIsReady() throws IOException {
         Path socket = directory.resolve("notify");
         assertThat(heard(socket.toString(), socket.toString())).isEqualTo("READY=1");

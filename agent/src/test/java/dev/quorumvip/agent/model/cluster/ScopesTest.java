@@ -10,10 +10,10 @@ class ScopesTest {
     void addressWithAScopeIsRefused() {
         assertThatThrownBy(() -> VipAddress.parse("fe80::1%1/64"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("scope");
+                .hasMessageContaining("has a zone");
         assertThatThrownBy(() -> ClusterAddress.parse("[fe80::1%1]:8800"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("scope");
+                .hasMessageContaining("has a zone");
     }
 
     @Test

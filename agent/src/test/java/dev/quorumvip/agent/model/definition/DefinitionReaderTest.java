@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.TcpCheck;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.Network;
 import dev.quorumvip.agent.model.cluster.NodeNames;
 import dev.quorumvip.agent.model.cluster.Port;
@@ -112,47 +111,38 @@ class DefinitionReaderTest {
         }
     }
 
-    /** Agents of 0.1.0 stop at a field that they do not know. */
     @Test
-    void aGatewayNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
+    void aGatewayIsOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\"}");
         VipDefinition with = read("{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1\"}");
-        assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
-        assertThat(with.neededLevel()).isEqualTo(new FeatureLevel(2));
         assertThat(Json.tree(DefinitionWriter.write(without)).has("gateway")).isFalse();
         assertThat(Json.tree(DefinitionWriter.write(with)).path("gateway").asText())
                 .isEqualTo("10.0.0.1");
     }
 
     @Test
-    void portsNeedALaterLevelAndAreOmittedIfUnset() throws Exception {
+    void portsAreOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\",\"ports\":[]}");
         VipDefinition with = read("{\"address\":\"10.0.0.5/24\",\"ports\":[\"443/TCP\",\"80/TCP\"]}");
-        assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
-        assertThat(with.neededLevel()).isEqualTo(new FeatureLevel(2));
         assertThat(Json.tree(DefinitionWriter.write(without)).has("ports")).isFalse();
         assertThat(DefinitionWriter.write(with).ports()).containsExactly("80/TCP", "443/TCP");
     }
 
     @Test
-    void egressNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
+    void egressIsOmittedIfUnset() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\"}");
         VipDefinition with =
                 read("{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"10.88.0.2\",\"10.88.1.0/24\"]}}");
-        assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
-        assertThat(with.neededLevel()).isEqualTo(new FeatureLevel(2));
         assertThat(Json.tree(DefinitionWriter.write(without)).has("egress")).isFalse();
         assertThat(DefinitionWriter.write(with).egress())
                 .isEqualTo(new EgressSpec(List.of("10.88.0.2", "10.88.1.0/24"), null));
     }
 
     @Test
-    void aWeightNeedsALaterLevelAndIsOmittedIfUnset() throws Exception {
+    void aWeightIsOmittedIfUnset() throws Exception {
         String check = "{\"address\":\"10.0.0.5/24\",\"healthChecks\":[{\"name\":\"db\",\"tcp\":{\"port\":1}%s}]}";
         VipDefinition without = read(check.formatted(""));
         VipDefinition with = read(check.formatted(",\"weight\":-20"));
-        assertThat(without.neededLevel()).isEqualTo(FeatureLevel.FIRST);
-        assertThat(with.neededLevel()).isEqualTo(new FeatureLevel(2));
         assertThat(Json.tree(DefinitionWriter.write(without))
                         .at("/healthChecks/0")
                         .has("weight"))
@@ -244,18 +234,13 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void advertisingAndConnectionsNeedTheThirdLevelUnlessTheyAreTheDefault() throws JsonProcessingException {
+    void advertisingAndConnectionsAreOmittedIfTheyAreTheDefault() throws JsonProcessingException {
         VipDefinition usual = read("{\"address\":\"10.0.0.5/24\",\"advertise\":\"layer2\",\"connections\":\"reset\"}");
-        assertThat(usual.laterFields()).isEmpty();
         assertThat(DefinitionWriter.write(usual))
                 .extracting("advertise", "connections")
                 .containsOnlyNulls();
 
         VipDefinition routed = read("{\"address\":\"10.0.0.5/32\",\"advertise\":\"Route\",\"connections\":\"keep\"}");
-        assertThat(routed.laterFields())
-                .extracting(VipDefinition.LaterField::name)
-                .containsExactly("advertise", "connections");
-        assertThat(routed.neededLevel().value()).isEqualTo(3);
         assertThat(DefinitionWriter.write(routed))
                 .extracting("advertise", "connections")
                 .containsExactly("route", "keep");
@@ -279,14 +264,11 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void theOwnersKindNeedsLevelFourAndIsOmittedOtherwise() throws Exception {
+    void theOwnersKindIsOmittedIfUnset() throws Exception {
         String owned = "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\",\"ownerGeneration\":1";
         VipDefinition marked = read(owned + ",\"ownerKind\":\"Service\"}");
 
-        assertThat(marked.laterFields())
-                .containsExactly(new VipDefinition.LaterField("ownerKind", FeatureLevel.FOURTH));
         assertThat(DefinitionWriter.write(marked).ownerKind()).isEqualTo("service");
-        assertThat(read(owned + "}").laterFields()).isEmpty();
         assertThat(Json.fields(DefinitionWriter.write(read(owned + "}")))).doesNotContainKey("ownerKind");
     }
 

@@ -16,8 +16,6 @@ import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
 import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
-import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -126,20 +123,6 @@ class HealthCheckJsonTest {
                 .containsExactly(
                         new ListeningCheck("web", 80, Protocol.TCP, Optional.empty(), quick),
                         new ProcessCheck("proxy", "haproxy", quick));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            {"name":"a","listening":{"port":80}}                                | healthChecks.listening
-            {"name":"a","process":{"name":"nginx"}}                             | healthChecks.process
-            {"name":"a","tcp":{"port":80},"retryInterval":"50ms"}               | healthChecks.retryInterval
-            {"name":"a","exec":{"command":["/bin/true"]},"timeout":"2s"}        | healthChecks.timeout
-            """)
-    void namesWhatNeedsLevelThree(String check, String field) throws Exception {
-        assertThat(VipDefinition.of(VipAddress.parse("192.0.2.5/24"))
-                        .checked(read("[" + check + "]").checks(), VipDefinition.NoneHealthyPolicy.RELEASE)
-                        .laterFields())
-                .containsExactly(new VipDefinition.LaterField(field, FeatureLevel.THIRD));
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.TransitionTimes;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,13 @@ class ClusterEventsTest {
     private static final Instant WALL = Instant.ofEpochMilli(AT);
 
     private final History log = History.withWebOnOne();
+
+    @Test
+    void eventsHaveTheTimeOfTheirEntry() {
+        assertThat(ClusterEvents.between(0, Optional.of(WALL), log.after(-1), log.after(0)))
+                .extracting(ClusterEvent::at)
+                .containsExactly(WALL, WALL);
+    }
 
     @Test
     void aFoundingAddsAMemberAndAVoter() {
@@ -115,7 +123,7 @@ class ClusterEventsTest {
                         null,
                         "n1",
                         "FIRST_ASSIGNMENT",
-                        new TransitionTimes(0, 3L, 8, 11, 12L),
+                        new TransitionTimes(0, 3L, 8, 11, 12L, null, null),
                         null));
         log.entry(log.timing("web"));
         assertThat(log.eventsOfLast()).isEmpty();

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.model.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.state.Assignment;
@@ -146,7 +145,6 @@ class EventReplicasTest {
 
     private static History randomHistory(Random random) {
         History log = new History();
-        log.entry(new Command.RaiseLevel(FeatureLevel.THIRD));
         while (log.lastIndex() < ENTRIES) {
             Command[] entry = new Command[1 + random.nextInt(4)];
             for (int i = 0; i < entry.length; i++) {

@@ -68,7 +68,7 @@ final class History {
     }
 
     List<ClusterEvent> eventsOf(long index) {
-        return ClusterEvents.between(index, after(index - 1), after(index));
+        return ClusterEvents.between(index, Optional.empty(), after(index - 1), after(index));
     }
 
     List<ClusterEvent> eventsOfLast() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
@@ -15,7 +14,6 @@ import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
-import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
 import dev.quorumvip.agent.model.protocol.Message.Amended;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
@@ -63,13 +61,6 @@ class ManyAddressesTest {
         assertThat(MessagePages.assignments(known)).containsExactly(List.of(vip));
         byte[] bytes = new FieldWriter(MessageCodec.MAX_BYTES).knowledge(known).bytes();
         assertThat(new FieldReader(bytes).knowledge()).isEqualTo(known);
-    }
-
-    @Test
-    void moreThanEightNeedTheThirdLevel() {
-        assertThat(IntStream.of(8, 9).mapToObj(count -> ((Reading.Read) read("10.0.0.%d/24", count)).definition()))
-                .map(VipDefinition::neededLevel)
-                .containsExactly(FeatureLevel.FIRST, FeatureLevel.THIRD);
     }
 
     @Test

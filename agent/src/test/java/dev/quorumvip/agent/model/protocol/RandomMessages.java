@@ -150,6 +150,13 @@ public final class RandomMessages {
             case RECOVERY_ANSWER ->
                 new Message.Recovery.Answer(uuid(), random.nextBoolean(), anyLong(), anyLong(), maybe(this::voters));
             case REPLACED -> new Message.Recovery.Replaced(uuid(), new RecoveredCluster(uuid(), anyLong(), address()));
+            case HISTORY -> new Message.Recovery.History(uuid(), List.of(new DiskGeneration(anyLong(), anyLong())));
+            case HISTORY_REPLY ->
+                new Message.Recovery.HistoryReply(
+                        uuid(),
+                        node(),
+                        Optional.of(new DiskGeneration(anyLong(), anyLong())).filter(any -> random.nextBoolean()));
+            case ROLLED_BACK -> new Message.Recovery.RolledBack(uuid());
             case ASK_STATE -> new Message.AskState(uuid());
             case STATE_REPLY ->
                 new Message.StateReply(WireCodes.PEER_STATE

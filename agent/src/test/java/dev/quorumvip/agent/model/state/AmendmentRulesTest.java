@@ -77,7 +77,7 @@ class AmendmentRulesTest {
         script.accepts(
                 new Command.ReportConflict("a", script.vip("a").number(), Optional.of(taken)), confirm(script, TWO));
 
-        script.accepts(release("a", 1, 1, 1), assign("a", 2, 1), Script.timing("a", 2, 5));
+        script.accepts(release("a", 1, 1, 1), assign("a", 2, 1), new Command.RecordClaim("a", new GrantNumber(2)));
 
         assertThat(assignment(script).probeFirst()).isFalse();
         assertThat(assignment(script).amendment()).isPresent();
@@ -97,13 +97,17 @@ class AmendmentRulesTest {
     }
 
     @Test
-    void revokesWhileOlderAgentsMayBeMembers() {
-        Script script = members(1).accepts(new Command.RaiseLevel(FeatureLevel.SECOND), open(1, 1), set("a", ONE));
+    void revokesInALogBelowLevelThree() {
+        Script script = Script.atLevel(2).accepts(open(1, 1), set("a", ONE));
 
         script.accepts(assign("a", 1, 1), new Command.RecordClaim("a", GRANT), define("a", ONE, TWO));
 
         assertThat(assignment(script).revoked()).isTrue();
         assertThat(new String(LogCodec.encodeSnapshot(script.state), UTF_8)).doesNotContain("amendment", "added");
+
+        Script narrowed = Script.atLevel(2)
+                .accepts(open(1, 1), set("a", "192.0.2.1/24"), assign("a", 1, 1), set("a", "192.0.2.1/32"));
+        assertThat(assignment(narrowed).revoked()).isTrue();
     }
 
     @Test
@@ -125,10 +129,10 @@ class AmendmentRulesTest {
 
     @Test
     void sharesOnlyLinkLocalAddressesOnDifferentNamedInterfaces() {
-        Script script = members(1).accepts(on("a", "eth1", GATEWAY, ONE));
+        Script script = Script.atLevel(2).accepts(on("a", "eth1", GATEWAY, ONE));
 
         script.refuses(on("b", "eth2", GATEWAY), RefusalCause.ADDRESS_IN_USE)
-                .accepts(new Command.RaiseLevel(FeatureLevel.THIRD), on("b", "eth2", GATEWAY))
+                .accepts(new Command.RaiseLevel(new FeatureLevel(3)), on("b", "eth2", GATEWAY))
                 .refuses(on("c", "eth3", ONE), RefusalCause.ADDRESS_IN_USE);
         for (String choice : List.of("eth1", "eth2", "", "eth*", "/subnet")) {
             script.refuses(on("c", choice, GATEWAY), RefusalCause.ADDRESS_IN_USE);
@@ -139,7 +143,7 @@ class AmendmentRulesTest {
 
     @Test
     void keepsALinkLocalAddressOccupiedOnItsFormerInterfaceUntilItIsReleased() {
-        Script script = members(1).accepts(new Command.RaiseLevel(FeatureLevel.THIRD), open(1, 1));
+        Script script = members(1).accepts(open(1, 1));
 
         script.accepts(on("a", "eth1", GATEWAY), assign("a", 1, 1), on("a", "eth2", GATEWAY))
                 .refuses(on("b", "eth1", GATEWAY), RefusalCause.ADDRESS_IN_USE)
@@ -150,7 +154,6 @@ class AmendmentRulesTest {
     private static Script held(String... addresses) {
         return members(2)
                 .accepts(
-                        new Command.RaiseLevel(FeatureLevel.THIRD),
                         open(1, 1),
                         open(2, 1),
                         define("a", addresses),

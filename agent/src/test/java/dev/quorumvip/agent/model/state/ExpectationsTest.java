@@ -3,7 +3,6 @@ package dev.quorumvip.agent.model.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +11,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ExpectationsTest {
-    private final Script script =
-            Script.members(1).accepts(Script.open(1, 1), new Command.RaiseLevel(FeatureLevel.FOURTH));
+    private final Script script = Script.members(1).accepts(Script.open(1, 1));
 
     private boolean isMet(Command expectation) {
         ClusterState.Applied applied = script.state.apply(expectation);
@@ -41,7 +39,12 @@ class ExpectationsTest {
     void aRecoveredClusterContinuesTheRevisions() {
         ClusterState state = ClusterState.unfounded()
                 .apply(new Command.Found(
-                        new UUID(1, 1), Script.node(1), "a", ClusterAddress.parse("192.0.2.1:8800"), Optional.of(50L)))
+                        new UUID(1, 1),
+                        Script.node(1),
+                        "a",
+                        ClusterAddress.parse("192.0.2.1:8800"),
+                        Optional.of(50L),
+                        Optional.empty()))
                 .state()
                 .apply(Script.set("web", "192.0.2.5/24"))
                 .state();

@@ -22,6 +22,7 @@ import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class LogCodecTest {
     /** One of each command of 0.1.0; the golden file holds the same. */
     static List<Command> commands() {
         return List.of(
-                new Command.Found(CLUSTER, ONE, "alpha", V4),
+                new Command.Found(CLUSTER, ONE, "alpha", V4, Optional.empty(), Optional.empty()),
                 new Command.AddMember(TWO, "beta \"ü\"", V6),
                 new Command.SucceedMember(TWO, "beta", V6, ONE),
                 new Command.StartRemoval(TWO),
@@ -121,7 +122,7 @@ class LogCodecTest {
     static ClusterState state() {
         ClusterState state = ClusterState.unfounded();
         for (Command command : List.of(
-                new Command.Found(CLUSTER, ONE, "alpha", V4),
+                new Command.Found(CLUSTER, ONE, "alpha", V4, Optional.empty(), Optional.empty()),
                 new Command.AddMember(TWO, "beta", V6),
                 new Command.AddMember(new NodeId(3), "gamma", ClusterAddress.parse("192.0.2.3:8800")),
                 new Command.StartRemoval(new NodeId(3)),
@@ -162,6 +163,27 @@ class LogCodecTest {
     }
 
     @Test
+    void anEntryHasItsTimeFromLevelSixOn() throws UnknownEntryException {
+        ClusterAddress address = ClusterAddress.parse("192.0.2.1:8800");
+        List<Command> six = List.of(new Command.Found(new UUID(1, 2), new NodeId(1), "n1", address));
+        List<Command> five = List.of(new Command.Found(
+                new UUID(1, 2), new NodeId(1), "n1", address, Optional.empty(), Optional.of(FeatureLevel.BASE)));
+        ClusterState none = ClusterState.unfounded();
+        assertThat(LogCodec.mayHaveTime(none, six)).isTrue();
+        assertThat(LogCodec.mayHaveTime(none.apply(six.getFirst()).state(), five))
+                .isTrue();
+        assertThat(LogCodec.mayHaveTime(none, five)).isFalse();
+        assertThat(LogCodec.mayHaveTime(none.apply(five.getFirst()).state(), six))
+                .isFalse();
+
+        Instant at = Instant.ofEpochMilli(1_234);
+        assertThat(LogCodec.decodeWholeEntry(LogCodec.encodeEntry(six, at)).at())
+                .contains(at);
+        assertThat(LogCodec.decodeWholeEntry(LogCodec.encodeEntry(five)).at()).isEmpty();
+        assertThat(LogCodec.encodeEntry(five)).asString().doesNotContain("atEpochMillis");
+    }
+
+    @Test
     void namesOfTransactionsStay() throws Exception {
         assertThat(new String(LogCodec.encodeEntry(transactions()), UTF_8))
                 .isEqualTo(new String(golden("transactions-v3.json"), UTF_8).strip());
@@ -185,7 +207,8 @@ class LogCodecTest {
                         new NodeId(1),
                         "a",
                         ClusterAddress.parse("192.0.2.1:8800"),
-                        Optional.of(900_000_000_000_000L)));
+                        Optional.of(900_000_000_000_000L),
+                        Optional.empty()));
     }
 
     @Test

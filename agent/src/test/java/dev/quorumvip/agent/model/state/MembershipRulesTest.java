@@ -49,11 +49,16 @@ class MembershipRulesTest {
         members(2).refuses(new Command.AddMember(node(2), "n2", Script.address(9)), RefusalCause.ADDRESS_CHANGED);
     }
 
-    /** Agents below level 2 would keep using the old name. */
+    /** A log below level 2 keeps the old name. */
     @Test
     void aMemberIsRenamedIfTheNewNameIsFree() {
         Command renamed = new Command.AddMember(node(2), "b", Script.address(2));
-        Script script = members(3).acceptsAgain(renamed).accepts(new Command.RaiseLevel(new FeatureLevel(2)), renamed);
+        Script script = Script.atLevel(1)
+                .accepts(
+                        new Command.AddMember(node(2), "n2", Script.address(2)),
+                        new Command.AddMember(node(3), "n3", Script.address(3)))
+                .acceptsAgain(renamed)
+                .accepts(new Command.RaiseLevel(new FeatureLevel(2)), renamed);
         assertThat(script.state.member(node(2)).orElseThrow().name()).isEqualTo("b");
         script.acceptsAgain(renamed).acceptsAgain(new Command.AddMember(node(2), "n3", Script.address(2)));
         assertThat(script.state.member(node(2)).orElseThrow().name()).isEqualTo("b");

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.model.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
@@ -22,6 +23,14 @@ final class Script {
     static final UUID CLUSTER = new UUID(1, 2);
 
     ClusterState state = ClusterState.unfounded();
+
+    /** One member, in a log that was founded without a level and then raised to this one. */
+    static Script atLevel(int level) {
+        return new Script()
+                .accepts(
+                        new Command.Found(CLUSTER, node(1), "n1", address(1), Optional.empty(), Optional.empty()),
+                        new Command.RaiseLevel(new FeatureLevel(level)));
+    }
 
     /** Node 1 has founded, and the others are members, but not voters. */
     static Script members(int count) {

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.model.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -36,8 +35,6 @@ class VipChangeSetTest {
         ClusterState state = ClusterState.unfounded()
                 .apply(new Command.Found(new UUID(1, 1), NODE, "a", ClusterAddress.parse("192.0.2.99:8800")))
                 .state()
-                .apply(new Command.RaiseLevel(FeatureLevel.THIRD))
-                .state()
                 .apply(new Command.OpenSession(SESSION))
                 .state();
         for (Map.Entry<String, VipDefinition> vip : PRESENT.entrySet()) {
@@ -53,7 +50,7 @@ class VipChangeSetTest {
     void aRenameKeepsHolderAndGrant() {
         ClusterState before = serving();
         VipChangeSet rename = changes(Map.of("front", at(1)), "web");
-        assertThat(rename.refusal(PRESENT, FeatureLevel.THIRD)).isEmpty();
+        assertThat(rename.refusal(PRESENT)).isEmpty();
 
         ClusterState after = before.apply(rename.transaction(PRESENT)).state();
 
@@ -69,12 +66,6 @@ class VipChangeSetTest {
     }
 
     @Test
-    void aRenameNeedsTheThirdLevel() {
-        assertThat(changes(Map.of("front", at(1)), "web").refusal(PRESENT, FeatureLevel.SECOND))
-                .contains(new Refusal("front", RefusalCause.LEVEL_TOO_LOW));
-    }
-
-    @Test
     void theCheckRefusesWhatTheLogRefusesAndNothingChanges() {
         assertRefused(changes(Map.of("front", at(1)), "db"), "front", RefusalCause.ADDRESS_IN_USE);
         assertRefused(changes(Map.of("db", at(9), "web", at(2))), "web", RefusalCause.ADDRESS_IN_USE);
@@ -87,7 +78,7 @@ class VipChangeSetTest {
     }
 
     private static void assertRefused(VipChangeSet changes, String vip, RefusalCause cause) {
-        assertThat(changes.refusal(PRESENT, FeatureLevel.THIRD)).contains(new Refusal(vip, cause));
+        assertThat(changes.refusal(PRESENT)).contains(new Refusal(vip, cause));
         ClusterState before = serving();
         ClusterState.Applied applied = before.apply(changes.transaction(PRESENT));
         assertThat(applied.outcome()).isEqualTo(new Outcome.Refused(cause));

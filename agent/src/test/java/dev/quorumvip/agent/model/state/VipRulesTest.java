@@ -11,14 +11,11 @@ import static dev.quorumvip.agent.model.state.Script.set;
 import static dev.quorumvip.agent.model.state.Script.timing;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.agent.model.definition.Gateways;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +70,16 @@ class VipRulesTest {
     }
 
     @Test
+    void aTimingClaimsOnlyBelowLevel6() {
+        for (int level : List.of(5, 6)) {
+            Script script = Script.atLevel(level)
+                    .accepts(new Command.OpenSession(session(1, 1)), set("a", "192.0.2.10/24"))
+                    .accepts(assign("a", 1, 1), timing("a", 1, 7));
+            assertThat(script.vip("a").claimed()).isEqualTo(level == 5);
+        }
+    }
+
+    @Test
     void aRevokedAssignmentClaimsNothing() {
         Script script = script().accepts(assign("a", 1, 1))
                 .accepts(new Command.Revoke("a", new GrantNumber(1), TransitionReason.MOVED))
@@ -90,10 +97,7 @@ class VipRulesTest {
                 .as("it was never bound")
                 .isTrue();
         script.accepts(
-                        new Command.RecordTiming(
-                                "a",
-                                new GrantNumber(2),
-                                new TransitionTiming(Optional.empty(), 1, 2, Optional.empty())),
+                        new Command.RecordClaim("a", new GrantNumber(2)),
                         new Command.Release("a", new GrantNumber(2), session(1, 1), TransitionReason.MOVED))
                 .accepts(assign("a", 1, 1));
         assertThat(assignment(script, "a").probeFirst()).as("it was bound").isFalse();
@@ -180,16 +184,16 @@ class VipRulesTest {
     }
 
     @Test
-    void newInterfaceOrPrefixRevokesToo() {
+    void aNewInterfaceOrPrefixIsAmendedUnderTheGrant() {
         Script moved = script().accepts(
                         assign("a", 1, 1),
                         new Command.SetVip(
                                 "a",
                                 VipDefinition.of(VipAddress.parse("192.0.2.1/24"))
                                         .on(InterfaceChoice.of("eth1"))));
-        assertThat(assignment(moved, "a").revoked()).isTrue();
+        assertThat(assignment(moved, "a").amendment()).isPresent();
         Script narrowed = script().accepts(assign("a", 1, 1), set("a", "192.0.2.1/32"));
-        assertThat(assignment(narrowed, "a").revoked()).isTrue();
+        assertThat(assignment(narrowed, "a").amendment()).isPresent();
     }
 
     @Test
@@ -311,7 +315,7 @@ class VipRulesTest {
         assertThat(script.vip("a").assignment().orElseThrow().revoked()).isFalse();
         assertThat(script.vip("a").definition().paused()).isTrue();
         script.accepts(new Command.SetVip("a", definition.on(new InterfaceChoice.BySubnet())));
-        assertThat(script.vip("a").assignment().orElseThrow().revokedBecause()).contains(TransitionReason.VIP_CHANGED);
+        assertThat(script.vip("a").assignment().orElseThrow().amendment()).isPresent();
     }
 
     @Test
@@ -343,19 +347,6 @@ class VipRulesTest {
                 .accepts(new Command.MoveVip("a", node(2)))
                 .accepts(new Command.StartRemoval(node(2)))
                 .refuses(new Command.MoveVip("a", node(2)), RefusalCause.MEMBER_LEAVING);
-    }
-
-    @Test
-    void aFieldThatNotAllMembersCanReadIsRefusedUntilTheyCan() {
-        Command.SetVip later = new Command.SetVip(
-                "c",
-                VipDefinition.of(VipAddress.parse("192.0.2.9/24"))
-                        .answeringBy(new Gateways(List.of(InetAddress.ofLiteral("192.0.2.1")))));
-        script().refuses(later, RefusalCause.LEVEL_TOO_LOW)
-                .refuses(new Command.TakeVip("c", later.definition()), RefusalCause.LEVEL_TOO_LOW)
-                .accepts(new Command.RaiseLevel(new FeatureLevel(2)))
-                .acceptsAgain(new Command.RaiseLevel(FeatureLevel.FIRST))
-                .accepts(later);
     }
 
     @Test

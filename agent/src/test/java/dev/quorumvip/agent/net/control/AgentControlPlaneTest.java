@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
-import dev.quorumvip.agent.model.definition.Gateways;
 import dev.quorumvip.agent.model.definition.Owner;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
@@ -46,11 +45,9 @@ import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert;
@@ -60,9 +57,21 @@ import org.junit.jupiter.api.Test;
 /** A node that cannot tell says so: it does not say that there is nothing. */
 class AgentControlPlaneTest {
     private static final MemberStatus MEMBER = new MemberStatus(
-            2, "b", "192.0.2.2:8800", Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, false);
+            2,
+            "b",
+            "192.0.2.2:8800",
+            Role.VOTER,
+            Map.of(),
+            List.of(),
+            false,
+            SessionState.OPEN,
+            true,
+            false,
+            null,
+            null);
 
     private Optional<Denial> refusal = Optional.empty();
+    private FeatureLevelStatus level = new FeatureLevelStatus(6, 6, List.of(), null);
     private final LoopBench bench = new LoopBench();
     private final ScriptedConsensus log = new ScriptedConsensus();
 
@@ -138,30 +147,11 @@ class AgentControlPlaneTest {
     }
 
     @Test
-    void aFieldThatAMemberCannotReadIsRefusedWithTheNameOfBoth() {
-        VipDefinition later = VipDefinition.of(VipAddress.parse("192.0.2.9/24"))
-                .answeringBy(new Gateways(List.of(InetAddress.ofLiteral("192.0.2.1"))));
-        ConflictException refused = conflict(() -> planeAtLevel(
-                        new FeatureLevelStatus(1, 2, List.of(new LaggingMember("n3", "OLDER")), null))
-                .putVip("web", later, true, Optional.empty()));
-        assertThat(refused.field()).isEqualTo("gateway");
-        assertThat(refused.reason()).isEqualTo(ProblemReason.FEATURE_LEVEL);
-        assertThat(refused).hasMessageContaining("member n3 runs an older release. Upgrade that member");
-        assertThat(conflict(() -> planeAtLevel(new FeatureLevelStatus(1, 2, List.of(), 90_000L))
-                        .putVip("web", later, false, Optional.empty())))
-                .hasMessageContaining("rises in 91 s");
-        assertThat(log.takeProposed()).isEmpty();
-    }
-
-    @Test
     void theLogDecidesAConditionHoweverOldThisNodesViewIs() throws Exception {
         log.commitAtOnce();
         Sample.found(log);
-        log.append(
-                new Command.RaiseLevel(FeatureLevel.FOURTH),
-                new Command.SetVip("web", at(1)),
-                new Command.SetVip("web", at(2)));
-        AgentControlPlane plane = planeThatSees(Optional.of(viewAtLevel(4)));
+        log.append(new Command.SetVip("web", at(1)), new Command.SetVip("web", at(2)));
+        AgentControlPlane plane = planeThatSees(Optional.of(viewAtLevel(5)));
 
         assertThat(conflict(() -> plane.putVip("web", at(3), false, revision(1)))
                         .reason())
@@ -176,22 +166,23 @@ class AgentControlPlaneTest {
     }
 
     @Test
-    void belowLevelFourTheLeadersViewDecidesAndTheLogGetsNothingNew() throws Exception {
+    void anUpgradeIsFinishedOnlyWhenAllMembersSupportTheNewLevel() throws Exception {
         log.commitAtOnce();
         Sample.found(log);
-        log.append(new Command.SetVip("web", at(1)));
-        AgentControlPlane plane = planeThatSees(Optional.of(viewAtLevel(3)));
+        AgentControlPlane plane = planeThatSees(Optional.empty());
+        plane.finishUpgrade();
+        level = new FeatureLevelStatus(5, 5, List.of(), null);
+        assertThat(conflict(plane::finishUpgrade)).hasMessageContaining("The leader runs an older release");
+        level = new FeatureLevelStatus(
+                5, 6, List.of(new LaggingMember("n2", "SILENT"), new LaggingMember("n3", "OLDER")), null);
+        assertThat(conflict(plane::finishUpgrade))
+                .hasMessageContainingAll("n2 does not answer", "n3 runs an older release");
+        assertThat(log.takeProposed()).isEmpty();
 
-        assertThat(conflict(() -> plane.putVip("web", at(3), false, revision(2)))
-                        .reason())
-                .isEqualTo(ProblemReason.PRECONDITION_FAILED);
-        assertThat(conflict(() -> plane.labelMember(
-                                "b", new TreeMap<>(), Optional.of(new TreeMap<>(Map.of("zone", "a")))))
-                        .field())
-                .isEqualTo("ifLabels");
-        plane.putVip("web", at(3), false, revision(1));
+        level = new FeatureLevelStatus(5, 6, List.of(), 86_400_000L);
+        plane.finishUpgrade();
 
-        assertThat(log.takeProposed()).containsExactly(List.of(new Command.SetVip("web", at(3))));
+        assertThat(log.takeOnlyProposal()).containsExactly(new Command.RaiseLevel(FeatureLevel.NEWEST));
     }
 
     private static VipDefinition at(int host) {
@@ -207,7 +198,7 @@ class AgentControlPlaneTest {
                 List.of(status("web", at(1))),
                 List.of(MEMBER),
                 RebalanceStatus.OFF,
-                new FeatureLevelStatus(level, 4, List.of(), null),
+                new FeatureLevelStatus(level, 6, List.of(), null),
                 0);
     }
 
@@ -216,10 +207,6 @@ class AgentControlPlaneTest {
         assertThat(AgentControlPlane.notApplied(RefusalCause.ADDRESS_IN_USE)).contains("is still releasing it");
         assertThat(AgentControlPlane.notApplied(RefusalCause.OWNED))
                 .isEqualTo("the request was not applied: the cluster changed at the same time. Try again");
-    }
-
-    private AgentControlPlane planeAtLevel(FeatureLevelStatus level) {
-        return planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, level, 0)));
     }
 
     @Test
@@ -340,8 +327,8 @@ class AgentControlPlaneTest {
             }
 
             @Override
-            Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException {
-                return Optional.ofNullable(view().featureLevel());
+            FeatureLevelStatus featureLevel() throws ClusterUnavailableException {
+                return level;
             }
 
             @Override

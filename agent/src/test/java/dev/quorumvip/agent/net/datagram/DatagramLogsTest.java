@@ -7,11 +7,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.net.datagram.Opening.Dropped;
-import java.net.InetSocketAddress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.event.KeyValuePair;
 
 class DatagramLogsTest {
     private static final ClusterAddress NEAR = ClusterAddress.parse("192.0.2.1:8800");
@@ -54,23 +51,5 @@ class DatagramLogsTest {
             sendLog.sent(NEAR);
         }
         assertThat(lines.list).hasSize(1);
-    }
-
-    @Test
-    void logsADropOnceAMinuteForEachReason() {
-        DropLog drops = new DropLog(log);
-        long start = Long.MAX_VALUE - 5; // a monotonic clock may overflow
-        long minute = DropLog.INTERVAL.toNanos();
-        for (int i = 0; i < 1_000; i++) {
-            drops.dropped(new Dropped(DropReason.BAD_SEAL, ""), new InetSocketAddress(i), start + i);
-        }
-        assertThat(lines.list).hasSize(1);
-        drops.dropped(new Dropped(DropReason.REPLAYED, ""), new InetSocketAddress(1), start);
-        assertThat(lines.list).hasSize(2);
-        drops.dropped(new Dropped(DropReason.BAD_SEAL, ""), new InetSocketAddress(1), start + minute);
-
-        assertThat(lines.list).hasSize(3);
-        assertThat(lines.list.getLast().getKeyValuePairs())
-                .contains(new KeyValuePair("more", 999L), new KeyValuePair("reason", DropReason.BAD_SEAL));
     }
 }

@@ -11,10 +11,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 
 /** Messages, keys and datagrams for the tests of this package. */
 final class Datagrams {
+    /** Lets a sealer count from 1. */
+    static final RandomGenerator FROM_ONE = () -> 0;
+
     static final DatagramKeys KEYS = DatagramKeys.of("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
     static final DatagramKeys OTHER_KEYS = DatagramKeys.of("another secret of us".getBytes(StandardCharsets.US_ASCII));
     static final NodeId NODE = new NodeId(7);

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.datagram;
 
+import static dev.quorumvip.agent.net.datagram.Datagrams.FROM_ONE;
 import static dev.quorumvip.agent.net.datagram.Datagrams.KEYS;
 import static dev.quorumvip.agent.net.datagram.Datagrams.NODE;
 import static dev.quorumvip.agent.net.datagram.Datagrams.OTHER_KEYS;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,7 @@ class OpenerTest {
 
     private final Map<NodeId, InetAddress> homes = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
-    private final Sealer sealer = new Sealer(KEYS, NODE, 3);
+    private final Sealer sealer = new Sealer(KEYS, NODE, 3, FROM_ONE);
     private final Opener opener = new Opener(KEYS, node -> Optional.ofNullable(homes.get(node)));
 
     @Test
@@ -77,7 +79,7 @@ class OpenerTest {
     /** So agents can be restarted with another secret one after the other. */
     @Test
     void acceptsASecondSecretAndAnswersWithIt() {
-        Sealer restarted = new Sealer(OTHER_KEYS, NODE, 4);
+        Sealer restarted = new Sealer(OTHER_KEYS, NODE, 4, FROM_ONE);
         assertDropped(open(restarted.seal(message(1))), DropReason.BAD_SEAL);
         assertThat(opener.heardWith(HOME)).isSameAs(KEYS);
 
@@ -91,7 +93,8 @@ class OpenerTest {
         assertThat(opener.heardWith(HOME)).isSameAs(OTHER_KEYS);
         Opener peer = new Opener(OTHER_KEYS, node -> Optional.empty());
         assertOpened(open(peer, sealer.seal(message(4), opener.heardWith(HOME))), message(4));
-        assertDropped(open(new Sealer(DatagramKeys.insecure(), NODE, 5).seal(message(5))), DropReason.BAD_SEAL);
+        assertDropped(
+                open(new Sealer(DatagramKeys.insecure(), NODE, 5, FROM_ONE).seal(message(5))), DropReason.BAD_SEAL);
     }
 
     @Test
@@ -99,20 +102,21 @@ class OpenerTest {
         opener.accept(OTHER_KEYS);
         opener.accept(DatagramKeys.of(new byte[DatagramKeys.MIN_SECRET_BYTES]));
 
-        assertOpened(open(new Sealer(OTHER_KEYS, NODE, 4).seal(message(1))), message(1));
+        assertOpened(open(new Sealer(OTHER_KEYS, NODE, 4, FROM_ONE).seal(message(1))), message(1));
         assertThat(opener.heardWith(HOME)).isSameAs(OTHER_KEYS);
     }
 
     @Test
     void neverSealsTheSameTwice() {
         assertThat(sealer.seal(message(1))).isNotEqualTo(sealer.seal(message(1)));
-        assertThatIllegalArgumentException().isThrownBy(() -> new Sealer(KEYS, NODE, 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> new Sealer(KEYS, NODE, 0, FROM_ONE));
     }
 
     @Test
     void dropsWhatWasSealedWithAnotherSecret() {
-        assertDropped(open(new Sealer(OTHER_KEYS, NODE, 3).seal(message(1))), DropReason.BAD_SEAL);
-        assertDropped(open(new Sealer(DatagramKeys.insecure(), NODE, 3).seal(message(1))), DropReason.BAD_SEAL);
+        assertDropped(open(new Sealer(OTHER_KEYS, NODE, 3, FROM_ONE).seal(message(1))), DropReason.BAD_SEAL);
+        assertDropped(
+                open(new Sealer(DatagramKeys.insecure(), NODE, 3, FROM_ONE).seal(message(1))), DropReason.BAD_SEAL);
         assertDropped(
                 open(new Opener(DatagramKeys.insecure(), node -> Optional.empty()), sealer.seal(message(1))),
                 DropReason.BAD_SEAL);
@@ -120,7 +124,7 @@ class OpenerTest {
 
     @Test
     void agentsWithoutASecretUnderstandEachOther() {
-        byte[] datagram = new Sealer(DatagramKeys.insecure(), NODE, 1).seal(message(1));
+        byte[] datagram = new Sealer(DatagramKeys.insecure(), NODE, 1, FROM_ONE).seal(message(1));
 
         assertOpened(open(new Opener(DatagramKeys.insecure(), node -> Optional.empty()), datagram), message(1));
     }
@@ -158,7 +162,7 @@ class OpenerTest {
     void dropsDatagramsOfAnOlderBoot() {
         byte[] late = sealer.seal(message(1));
         assertOpened(open(sealer.seal(message(2))), message(2));
-        Sealer next = new Sealer(KEYS, NODE, 4);
+        Sealer next = new Sealer(KEYS, NODE, 4, FROM_ONE);
         assertOpened(open(next.seal(message(3))), message(3));
 
         assertDropped(open(late), DropReason.OLD_BOOT);
@@ -170,7 +174,7 @@ class OpenerTest {
     void dropsDatagramsOfACopiedMemberWhileTheOriginalIsHeard() {
         homes.put(NODE, HOME);
         assertOpened(open(sealer.seal(message(1))), message(1));
-        Sealer copy = new Sealer(KEYS, NODE, 4);
+        Sealer copy = new Sealer(KEYS, NODE, 4, FROM_ONE);
         assertDropped(opener.open(copy.seal(message(2)), ELSEWHERE, now), DropReason.COPIED_NODE);
         now += Opener.AT_HOME_FOR.toNanos() - 1;
         assertDropped(opener.open(copy.seal(message(2)), ELSEWHERE, now), DropReason.COPIED_NODE);
@@ -187,7 +191,7 @@ class OpenerTest {
         assertOpened(open(sealer.seal(message(1))), message(1));
         homes.clear();
         assertOpened(open(sealer.seal(message(2))), message(2));
-        Sealer copy = new Sealer(KEYS, NODE, 4);
+        Sealer copy = new Sealer(KEYS, NODE, 4, FROM_ONE);
         assertDropped(opener.open(copy.seal(message(3)), ELSEWHERE, now), DropReason.COPIED_NODE);
         assertOpened(open(sealer.seal(message(4))), message(4));
     }
@@ -196,7 +200,7 @@ class OpenerTest {
     void acceptsAMemberThatNeverSendsFromItsKnownAddress() {
         homes.put(NODE, HOME);
         assertOpened(opener.open(sealer.seal(message(1)), ELSEWHERE, now), message(1));
-        Sealer next = new Sealer(KEYS, NODE, 4);
+        Sealer next = new Sealer(KEYS, NODE, 4, FROM_ONE);
         assertOpened(opener.open(next.seal(message(2)), ELSEWHERE, now), message(2));
         assertDropped(opener.open(sealer.seal(message(3)), ELSEWHERE, now), DropReason.OLD_BOOT);
     }
@@ -234,7 +238,7 @@ class OpenerTest {
     void forgetsTheSenderThatWasSilentForLongest() {
         byte[] quiet = sealer.seal(message(1));
         open(quiet);
-        Sealer busy = new Sealer(KEYS, new NodeId(8), 1);
+        Sealer busy = new Sealer(KEYS, new NodeId(8), 1, FROM_ONE);
         byte[] heard = busy.seal(message(1));
         open(heard);
         byte[] plain = MessageCodec.encode(message(1));
@@ -311,5 +315,28 @@ class OpenerTest {
 
     private static RandomGenerator random(long seed) {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
+    }
+
+    @Test
+    void aRepeatedBootNumberRepeatsNoNonce() {
+        Random random = new Random(1);
+        byte[] before = new Sealer(KEYS, NODE, 3, random).seal(message(1));
+        byte[] after = new Sealer(KEYS, NODE, 3, random).seal(message(1));
+
+        assertThat(Arrays.copyOf(after, DatagramHeader.BYTES))
+                .isNotEqualTo(Arrays.copyOf(before, DatagramHeader.BYTES));
+        assertOpened(open(after), message(1));
+    }
+
+    @Test
+    void aNodeWhoseBootNumberWentBackCanAskAboutItsHistory() {
+        Sealer forgotten = new Sealer(KEYS, NODE, 4, FROM_ONE);
+        assertOpened(open(forgotten.seal(message(1))), message(1));
+        Message history = new Message.Recovery.History(new UUID(1, 2), List.of());
+
+        assertOpened(open(sealer.seal(history)), history);
+
+        assertDropped(open(sealer.seal(message(2))), DropReason.OLD_BOOT);
+        assertDropped(open(new Sealer(OTHER_KEYS, NODE, 3, FROM_ONE).seal(history)), DropReason.OLD_BOOT);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.datagram;
 
+import static dev.quorumvip.agent.net.datagram.Datagrams.FROM_ONE;
 import static dev.quorumvip.agent.net.datagram.Datagrams.KEYS;
 import static dev.quorumvip.agent.net.datagram.Datagrams.OTHER_KEYS;
 import static dev.quorumvip.agent.net.datagram.Datagrams.message;
@@ -182,7 +183,7 @@ class UdpDatagramPortTest {
         assertThat(take(nearSeen.drops)).isEqualTo(DropReason.BAD_SEAL);
         assertThat(take(stranger.drops)).as("the sender is notified").isEqualTo(DropReason.BAD_SEAL);
 
-        byte[] datagram = new Sealer(KEYS, new NodeId(3), 1).seal(message(7));
+        byte[] datagram = new Sealer(KEYS, new NodeId(3), 1, FROM_ONE).seal(message(7));
         try (DatagramSocket socket = new DatagramSocket()) {
             sendRaw(socket, datagram);
             sendRaw(socket, datagram);
@@ -203,7 +204,7 @@ class UdpDatagramPortTest {
 
     @Test
     void survivesAFloodOfGarbage() throws IOException, InterruptedException {
-        byte[] template = new Sealer(OTHER_KEYS, FAR, 1).seal(message(1));
+        byte[] template = new Sealer(OTHER_KEYS, FAR, 1, FROM_ONE).seal(message(1));
         try (DatagramSocket socket = new DatagramSocket()) {
             for (int i = 0; i < 5_000; i++) {
                 byte[] garbage = i % 2 == 0 ? template.clone() : new byte[random.nextInt(1_300)];
@@ -231,7 +232,7 @@ class UdpDatagramPortTest {
         IllegalStateException broken = new IllegalStateException("broken listener");
         UdpDatagramPort port = new UdpDatagramPort(
                 address,
-                new Sealer(KEYS, new NodeId(3), 1),
+                new Sealer(KEYS, new NodeId(3), 1, FROM_ONE),
                 new Opener(KEYS, member -> Optional.empty()),
                 (opened, from, nanos) -> {
                     arrived.add(opened.message());
@@ -381,7 +382,7 @@ class UdpDatagramPortTest {
             ClusterAddress bind, NodeId node, DatagramKeys keys, DatagramListener listener, Seen seen) {
         UdpDatagramPort port = new UdpDatagramPort(
                 bind,
-                new Sealer(keys, node, 1),
+                new Sealer(keys, node, 1, FROM_ONE),
                 new Opener(keys, member -> Optional.empty()),
                 listener,
                 seen,

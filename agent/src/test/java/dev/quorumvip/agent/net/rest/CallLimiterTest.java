@@ -8,12 +8,16 @@ import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Problem;
 import dev.quorumvip.api.ProblemReason;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class CallLimiterTest {
@@ -23,7 +27,7 @@ class CallLimiterTest {
 
     @Test
     void returnsTheHandlersResponse() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 1, () -> Duration.ofMinutes(1));
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.CHANGE, 1, () -> Duration.ofMinutes(1));
         for (int round = 0; round < 100; round++) {
             awaitPlace(limiter);
         }
@@ -31,24 +35,62 @@ class CallLimiterTest {
 
     @Test
     void answersARejectedRequestAndPassesOnABug() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 10, () -> Duration.ofMinutes(1));
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.CHANGE, 10, () -> Duration.ofMinutes(1));
         Response rejected = limiter.call(
                 request -> {
                     throw new ClusterUnavailableException("none");
                 },
-                REQUEST);
+                REQUEST,
+                Duration.ZERO);
         assertThat(reason(rejected)).isEqualTo(ProblemReason.NO_QUORUM);
         assertThatIllegalStateException()
                 .isThrownBy(() -> limiter.call(
                         request -> {
                             throw new IllegalStateException("broken");
                         },
-                        REQUEST));
+                        REQUEST,
+                        Duration.ZERO));
+    }
+
+    @Test
+    void addsTheClientsExtraTimeAndTellsTheHandler() {
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.CHANGE, 1, () -> Duration.ZERO);
+        Handler slow = request -> {
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            assertThat(HttpLimits.extraTime()).hasMinutes(1);
+            return OK;
+        };
+
+        assertThat(limiter.call(slow, REQUEST, Duration.ofMinutes(1))).isSameAs(OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"wait=18|15", "respond-async, Wait = 10|7", "wait=1|0", "wait=999999|47", "wait=soon|0", "|0"})
+    void readsThePreferredWaitWithinItsLimits(String header, long extraSeconds) {
+        assertThat(HttpLimits.extraTime(header)).hasSeconds(extraSeconds);
+    }
+
+    @Test
+    void aReadThatTimesOutDoesNotSpeakOfAChange() {
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.READ, 1, () -> Duration.ofMillis(1));
+        Handler endless = request -> {
+            while (!Thread.interrupted()) {
+                LockSupport.park();
+            }
+            return OK;
+        };
+
+        assertThat(limiter.call(endless, REQUEST, Duration.ZERO).body())
+                .asString(StandardCharsets.UTF_8)
+                .contains("TIMEOUT", "the agent is busy")
+                .doesNotContain("change");
     }
 
     @Test
     void interruptsAfterTheDeadline() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 10, () -> Duration.ofMillis(50));
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.CHANGE, 10, () -> Duration.ofMillis(50));
         CountDownLatch interrupted = new CountDownLatch(1);
         Handler endless = request -> {
             try {
@@ -60,13 +102,13 @@ class CallLimiterTest {
         };
         // One that has not begun by the deadline never does.
         do {
-            assertThat(reason(limiter.call(endless, REQUEST))).isEqualTo(ProblemReason.TIMEOUT);
+            assertThat(reason(limiter.call(endless, REQUEST, Duration.ZERO))).isEqualTo(ProblemReason.TIMEOUT);
         } while (!interrupted.await(1, TimeUnit.SECONDS));
     }
 
     @Test
     void aHandlerThatIgnoresTheInterruptKeepsItsPlace() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 1, () -> Duration.ofMillis(50));
+        CallLimiter limiter = new CallLimiter(CallLimiter.Kind.CHANGE, 1, () -> Duration.ofMillis(50));
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         Handler stubborn = request -> {
@@ -82,20 +124,21 @@ class CallLimiterTest {
             return OK;
         };
         do {
-            assertThat(reason(limiter.call(stubborn, REQUEST))).isIn(ProblemReason.TIMEOUT, ProblemReason.BUSY);
+            assertThat(reason(limiter.call(stubborn, REQUEST, Duration.ZERO)))
+                    .isIn(ProblemReason.TIMEOUT, ProblemReason.BUSY);
         } while (begun.getCount() > 0);
-        assertThat(reason(limiter.call(request -> OK, REQUEST))).isEqualTo(ProblemReason.BUSY);
+        assertThat(reason(limiter.call(request -> OK, REQUEST, Duration.ZERO))).isEqualTo(ProblemReason.BUSY);
         end.countDown();
         awaitPlace(limiter);
     }
 
     /** Calls until there is a place: it becomes free shortly after the response. */
     private static void awaitPlace(CallLimiter limiter) throws Exception {
-        Response response = limiter.call(request -> OK, REQUEST);
+        Response response = limiter.call(request -> OK, REQUEST, Duration.ZERO);
         while (response.status() != 200) {
             assertThat(reason(response)).isIn(ProblemReason.BUSY, ProblemReason.TIMEOUT);
             Thread.onSpinWait();
-            response = limiter.call(request -> OK, REQUEST);
+            response = limiter.call(request -> OK, REQUEST, Duration.ZERO);
         }
     }
 

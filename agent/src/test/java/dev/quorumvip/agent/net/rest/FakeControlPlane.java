@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -8,13 +7,16 @@ import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.FenceLayer;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.HolderStatus;
@@ -34,6 +36,7 @@ import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SessionStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.SightingStatus;
 import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.TimingStatus;
@@ -100,7 +103,9 @@ public final class FakeControlPlane implements ControlPlane {
                     false,
                     SessionState.OPEN,
                     true,
-                    true),
+                    true,
+                    null,
+                    null),
             new MemberStatus(
                     12,
                     "node-2",
@@ -111,7 +116,9 @@ public final class FakeControlPlane implements ControlPlane {
                     false,
                     SessionState.OPEN,
                     true,
-                    false),
+                    false,
+                    null,
+                    null),
             new MemberStatus(
                     13,
                     "node-3",
@@ -122,7 +129,9 @@ public final class FakeControlPlane implements ControlPlane {
                     false,
                     SessionState.UNKNOWN,
                     null,
-                    false)));
+                    false,
+                    null,
+                    null)));
 
     /** Has little room, so that a test can fill it. */
     public final EventLog events = new EventLog(64);
@@ -142,12 +151,8 @@ public final class FakeControlPlane implements ControlPlane {
     /** If set, what {@link #status} returns. */
     public volatile Optional<NodeStatus> told = Optional.empty();
 
-    /** The feature level that each status reports in turn. The last one stays. */
-    public final List<FeatureLevelStatus> levels = new CopyOnWriteArrayList<>(
-            List.of(new FeatureLevelStatus(1, 2, List.of(new LaggingMember("node-3", "SILENT")), null)));
-
-    /** Whether it refuses all definitions while the level is below the newest. */
-    public volatile boolean needsNewestLevel;
+    public volatile FeatureLevelStatus level =
+            new FeatureLevelStatus(1, 2, List.of(new LaggingMember("node-3", "SILENT")), null);
 
     public volatile boolean live = true;
     public volatile Readiness readiness = Readiness.yes();
@@ -155,7 +160,8 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public ClusterStanding standing() {
         NodeStatus all = status();
-        return new ClusterStanding(all.node(), all.clusterId(), all.state(), all.quorum(), all.leader(), all.timing());
+        return new ClusterStanding(
+                all.node(), all.clusterId(), all.state(), all.quorum(), all.leader(), all.timing(), null, null, null);
     }
 
     @Override
@@ -165,7 +171,7 @@ public final class FakeControlPlane implements ControlPlane {
             return told.get();
         }
         boolean quorum = mood == Mood.WELL;
-        return new NodeStatus(
+        NodeStatus status = new NodeStatus(
                 new NodeIdentity(11, "node-1", "192.0.2.11:8800", "1.2.3", START),
                 "c1",
                 MembershipState.MEMBER,
@@ -183,7 +189,14 @@ public final class FakeControlPlane implements ControlPlane {
                 vips().vips(),
                 members,
                 List.of("no cluster secret is set; give --cluster-secret-file"),
-                levels.size() > 1 ? levels.removeFirst() : levels.getFirst());
+                level,
+                quorum ? new FailureTolerance(1, false, null) : null,
+                List.of());
+        return Diagnosis.of(
+                status,
+                List.of(Finding.of(
+                                Severity.WARNING, "NO_SECRET", status.warnings().getFirst(), "")
+                        .about("node-1")));
     }
 
     @Override
@@ -225,9 +238,6 @@ public final class FakeControlPlane implements ControlPlane {
             throws ClusterUnavailableException, ConflictException, InvalidRequestException {
         commit();
         check(condition.stream().toList());
-        if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
-            throw new ConflictException("gateway", ProblemReason.FEATURE_LEVEL, "needs feature level 2");
-        }
         VipDefinition known = specs.get(name);
         if (!takeOver
                 && known != null
@@ -253,10 +263,7 @@ public final class FakeControlPlane implements ControlPlane {
             throws ControlPlaneException {
         commit();
         check(conditions);
-        if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
-            throw new ConflictException("gateway", ProblemReason.FEATURE_LEVEL, "needs feature level 2");
-        }
-        if (changes.refusal(specs, FeatureLevel.NEWEST).isPresent()) {
+        if (changes.refusal(specs).isPresent()) {
             throw new ConflictException("address", ProblemReason.ADDRESS_IN_USE, "another virtual IP has it");
         }
         if (!dryRun) {
@@ -284,10 +291,31 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
+    public void finishUpgrade() throws ClusterUnavailableException {
+        commit();
+        asked.add("finish upgrade");
+    }
+
+    @Override
     public void drainMember(String idOrName, boolean drained) throws UnknownNameException, ClusterUnavailableException {
         commit();
-        asked.add((drained ? "drain " : "undrain ")
-                + MemberLookup.find(members, idOrName).name());
+        MemberStatus m = MemberLookup.find(members, idOrName);
+        asked.add((drained ? "drain " : "undrain ") + m.name());
+        members.set(
+                members.indexOf(m),
+                new MemberStatus(
+                        m.id(),
+                        m.name(),
+                        m.address(),
+                        m.role(),
+                        m.labels(),
+                        m.macs(),
+                        drained,
+                        m.session(),
+                        m.live(),
+                        m.self(),
+                        m.eligible(),
+                        m.proof()));
     }
 
     @Override
@@ -421,7 +449,7 @@ public final class FakeControlPlane implements ControlPlane {
                 definition.addresses().stream().map(VipAddress::toString).toList(),
                 DefinitionWriter.write(definition),
                 known ? VipState.HELD : VipState.UNKNOWN,
-                known ? new HolderStatus(12, "node-2", "eth0", "02:00:00:00:00:0c", START) : null,
+                known ? new HolderStatus(12, "node-2", "eth0", "02:00:00:00:00:0c", START, null) : null,
                 false,
                 known ? List.of(new InabilityStatus("node-3", "UNHEALTHY")) : List.of(),
                 new AddressConflictStatus(
@@ -440,7 +468,12 @@ public final class FakeControlPlane implements ControlPlane {
                         START,
                         START.plusSeconds(5))),
                 new VipTransition(
-                        null, "node-2", "FIRST_ASSIGNMENT", START, 31L, new TransitionTimes(0, null, 12, 29, 31L)),
+                        null,
+                        "node-2",
+                        "FIRST_ASSIGNMENT",
+                        START,
+                        31L,
+                        new TransitionTimes(0, null, 12, 29, 31L, 0L, 31L)),
                 1);
     }
 

@@ -51,7 +51,8 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
     public Recovered rejoin() throws ClusterUnavailableException {
         mayBeTooSlow();
         onRejoin.run();
-        return new Recovered(successor, LOST.toString(), new SavedVips("/data/former-vips-11.yaml", List.of("web")));
+        return new Recovered(
+                successor, LOST.toString(), new SavedVips("/data/former-vips-11.yaml", List.of("web")), null);
     }
 
     private void mayBeTooSlow() throws ClusterUnavailableException {

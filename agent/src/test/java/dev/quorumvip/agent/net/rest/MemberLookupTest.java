@@ -56,6 +56,6 @@ class MemberLookupTest {
 
     private static MemberStatus member(long id, String name, SessionState session) {
         return new MemberStatus(
-                id, name, "192.0.2.1:8800", Role.VOTER, Map.of(), List.of(), false, session, true, false);
+                id, name, "192.0.2.1:8800", Role.VOTER, Map.of(), List.of(), false, session, true, false, null, null);
     }
 }

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Obstacle;
@@ -72,6 +73,8 @@ class OpenApiTest {
                         .filter(type -> (type.isRecord() || type.isEnum()) && !Modifier.isPrivate(type.getModifiers()))
                         // Answers have it as a string, so that later releases can add values.
                         .filter(type -> type != Obstacle.class)
+                        // Requests and answers have addresses as strings.
+                        .filter(type -> type != Cidr.class)
                         .map(ApiSchemas::name)
                         .toList();
 

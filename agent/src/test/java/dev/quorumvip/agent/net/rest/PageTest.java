@@ -13,6 +13,7 @@ import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FenceLayer;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
@@ -25,6 +26,7 @@ import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SessionStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
@@ -181,7 +183,7 @@ class PageTest {
                         "node-1",
                         "node-2",
                         "NODE_STOPPING",
-                        new TransitionTimes(0, null, 4, 11, 17L),
+                        new TransitionTimes(0, null, 4, 11, 17L, null, null),
                         null)));
 
         browser.await("document.getElementById('moves').innerText.includes('17 ms')");
@@ -192,7 +194,7 @@ class PageTest {
     void showsHtmlInNamesAsText() throws Exception {
         String hostile = "<img src=x onerror=\"document.title='broken'\">";
         NodeStatus well = status(vips(1, i -> 1));
-        tell(new NodeStatus(
+        NodeStatus status = new NodeStatus(
                 well.node(),
                 well.clusterId(),
                 well.state(),
@@ -205,7 +207,13 @@ class PageTest {
                 well.rebalancing(),
                 List.of(vip(hostile, 0, 1)),
                 List.of(member(1, hostile), member(2, "node-2")),
-                List.of(hostile)));
+                List.of(),
+                null,
+                null,
+                null);
+        tell(Diagnosis.of(
+                status,
+                List.of(Finding.of(Severity.WARNING, "TEST", hostile, "").about(hostile))));
 
         browser.await("document.getElementById('vips').innerText.includes('<img src=x')");
         assertThat(machine(1)).contains(hostile);
@@ -265,7 +273,7 @@ class PageTest {
     }
 
     private void tell(NodeStatus status) {
-        plane.told = Optional.of(Diagnosis.ensured(status));
+        plane.told = Optional.of(status.verdict() == null ? Diagnosis.of(status, List.of()) : status);
     }
 
     private RestServer serve(int port) throws IOException {
@@ -303,13 +311,27 @@ class PageTest {
                 new RebalanceStatus(0, 0),
                 vips,
                 List.of(member(1, "node-1"), member(2, "node-2"), member(3, "node-3")),
-                List.of());
+                List.of(),
+                null,
+                null,
+                null);
     }
 
     private static MemberStatus member(long id, String name) {
         String address = "192.0.2." + id + ":8800";
         return new MemberStatus(
-                id, name, address, Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, id == 1);
+                id,
+                name,
+                address,
+                Role.VOTER,
+                Map.of(),
+                List.of(),
+                false,
+                SessionState.OPEN,
+                true,
+                id == 1,
+                null,
+                null);
     }
 
     /** @param holder the id of each one's holder */
@@ -330,13 +352,20 @@ class PageTest {
                 List.of(address),
                 DefinitionWriter.write(VipDefinition.of(VipAddress.parse(address))),
                 holder == 0 ? VipState.UNASSIGNED : VipState.HELD,
-                holder == 0 ? null : new HolderStatus(holder, "node-" + holder, "eth0", "02:00:00:00:00:0c", START),
+                holder == 0
+                        ? null
+                        : new HolderStatus(holder, "node-" + holder, "eth0", "02:00:00:00:00:0c", START, null),
                 false,
                 List.of(),
                 null,
                 List.of(),
                 new VipTransition(
-                        "node-3", "node-1", "SESSION_EXPIRED", START, 31L, new TransitionTimes(0, 9L, 14, 29, 31L)),
+                        "node-3",
+                        "node-1",
+                        "SESSION_EXPIRED",
+                        START,
+                        31L,
+                        new TransitionTimes(0, 9L, 14, 29, 31L, null, null)),
                 1);
     }
 }

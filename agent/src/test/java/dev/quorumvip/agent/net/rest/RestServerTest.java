@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,21 @@ class RestServerTest {
     @AfterEach
     void close() {
         server.close();
+    }
+
+    @Test
+    void dqlitesPutChangesOnlyTheFirstAddress() throws Exception {
+        String settings =
+                "\"ports\":[443],\"priorities\":{\"n1\":150},\"healthChecks\":[{\"name\":\"a\",\"tcp\":{\"port\":80}}]}";
+        accepted(server.put("/v1/vips/default", "{\"addresses\":[\"10.0.0.7/24\",\"10.0.0.6/24\"]," + settings));
+        var expected = plane.specs.get("default");
+        accepted(server.put("/v1/vips/default", "{\"addresses\":[\"10.0.0.5/24\",\"10.0.0.6/24\"]," + settings));
+        var concurrent = Objects.requireNonNull(plane.specs.remove("default"));
+        plane.interlopers.add(() -> plane.specs.put("default", concurrent));
+
+        accepted(server.put("/vip", "{\"vip\":\"10.0.0.7/24\"}"));
+
+        assertThat(plane.specs.get("default")).isEqualTo(expected);
     }
 
     @Test

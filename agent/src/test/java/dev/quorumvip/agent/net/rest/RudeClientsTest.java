@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,10 @@ class RudeClientsTest {
         return new RunningServer(RunningServer.PATIENCE, writing);
     }
 
+    int hugeMegabytes() {
+        return 20;
+    }
+
     private void dropSlowReadersSoon() {
         server.close();
         server = newServer(Duration.ofSeconds(4));
@@ -53,6 +59,22 @@ class RudeClientsTest {
 
         assertThat(server.put("/vip", body).statusCode()).isEqualTo(413);
         assertThat(server.put("/vip", body).body()).contains("BODY_TOO_LARGE");
+    }
+
+    @Test
+    void answersAClientThatSendsAllOfAHugeBodyBeforeItReads() throws Exception {
+        try (Socket socket = server.connect()) {
+            OutputStream out = socket.getOutputStream();
+            out.write(("PUT /vip HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + hugeMegabytes() + "000000\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+            for (int megabytes = 0; megabytes < hugeMegabytes(); megabytes++) {
+                out.write(new byte[1_000_000]);
+            }
+
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 413");
+        }
     }
 
     @Test

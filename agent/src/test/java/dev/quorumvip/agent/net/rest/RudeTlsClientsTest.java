@@ -36,6 +36,12 @@ class RudeTlsClientsTest extends RudeClientsTest {
         return new RunningServer(SELF.identity(), CALLER.identity(), writing);
     }
 
+    /** A request must arrive within five seconds, also on a busy machine that has to encrypt it. */
+    @Override
+    int hugeMegabytes() {
+        return 5;
+    }
+
     @AfterAll
     static void forget() throws IOException {
         SELF.close();

@@ -5,6 +5,7 @@ import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class FirstEntriesTest {
     private static final Command.Found FOUND = new Command.Found(CLUSTER, A, "a", address(A));
+    private static final Command RAISE = new Command.RaiseLevel(FeatureLevel.BASE);
     private static final VipDefinition WEB = VipDefinition.of(VipAddress.parse("10.0.0.5/24"));
     private static final Command.SetVip SET = new Command.SetVip("web", WEB);
 
@@ -40,13 +42,14 @@ class FirstEntriesTest {
     @Test
     void foundsTheClusterAndThenSetsItsFirstVips() {
         start();
-        assertThat(log.takeOnlyProposal()).containsExactly(FOUND);
+        assertThat(log.takeOnlyProposal()).containsExactly(FOUND, RAISE);
         log.commit();
         settle();
         assertThat(log.takeOnlyProposal()).containsExactly(SET);
         log.commit();
         settle();
         assertThat(log.state().vips()).containsOnlyKeys("web");
+        assertThat(log.state().level()).isEqualTo(FeatureLevel.NEWEST);
         assertThat(log.takeProposed()).isEmpty();
     }
 
@@ -59,7 +62,7 @@ class FirstEntriesTest {
         log.commitAtOnce();
         start();
         settle();
-        assertThat(log.takeOnlyProposal()).containsExactly(FOUND);
+        assertThat(log.takeOnlyProposal()).containsExactly(RAISE);
         assertThat(log.state().vips()).isEmpty();
     }
 
@@ -82,7 +85,6 @@ class FirstEntriesTest {
         assertThat(log.state().vips()).isEmpty();
     }
 
-    /** What needs a feature level that the cluster has only some seconds later. */
     @Test
     void continuesAfterAnotherNodeHasBecomeLeader() {
         start();

@@ -78,11 +78,10 @@ class JoinHandlerTest {
     }
 
     @Test
-    void warnsOfANodeThatKeepsAskingAfterItWasAccepted() {
+    void warnsOfANodeThatKeepsAskingAndNeverAnswers() {
         for (int second = 0; second <= 3; second++) {
             assertThat(bench.ask(handler::blocked)).isEmpty();
-            join(JOIN);
-            log.commit();
+            bench.run(() -> handler.handle(JOIN));
             bench.advance(Duration.ofSeconds(1));
         }
         assertThat(bench.ask(handler::blocked)).containsExactly(new Diagnostic.JoinBlocked("d", address(D)));
@@ -144,6 +143,8 @@ class JoinHandlerTest {
                 () -> log.applied().state().level(),
                 session -> OptionalLong.empty());
         bench.run(() -> spare.handle(new Message.Join(D, "b", address(D), Optional.of(B))));
+        outbox.take();
+        bench.run(() -> spare.levelAnswered(D, FeatureLevel.NEWEST));
         assertThat(outbox.take())
                 .containsExactly(new Outgoing.Sent(address(D), new Message.Beacon(CLUSTER, voters(3, A, B, C))));
         assertThat(none.takeProposed()).isEmpty();
@@ -204,6 +205,14 @@ class JoinHandlerTest {
         assertThat(reply.detail()).contains("removed", "data directory");
     }
 
+    @Test
+    void sendsTheVotersToARemovedNode() {
+        join(JOIN);
+        log.refuse(RefusalCause.MEMBER_REMOVED);
+        settle();
+        assertThat(outbox.take(Message.Beacon.class)).containsExactly(new Message.Beacon(CLUSTER, voters(3, A, B, C)));
+    }
+
     @ParameterizedTest
     @EnumSource(RefusalCause.class)
     void explainsEveryRefusal(RefusalCause cause) {
@@ -217,8 +226,7 @@ class JoinHandlerTest {
 
     @Test
     void asksAJoiningNodeForItsFeatureLevel() {
-        log.append(new Command.RaiseLevel(FeatureLevel.NEWEST));
-        join(JOIN);
+        bench.run(() -> handler.handle(JOIN));
         assertThat(log.takeProposed()).isEmpty();
         assertThat(outbox.take())
                 .containsExactly(new Outgoing.Sent(address(D), new Message.AskLevel(CLUSTER, FeatureLevel.NEWEST)));
@@ -227,23 +235,19 @@ class JoinHandlerTest {
     }
 
     @Test
-    void refusesAnAgentOfRelease010() {
-        log.append(new Command.RaiseLevel(FeatureLevel.NEWEST));
-        for (int i = 0; i < 5; i++) {
-            join(JOIN);
-            bench.advance(Duration.ofMillis(250));
-        }
+    void refusesAnAgentOfThePreviousRelease() {
+        bench.run(() -> handler.handle(JOIN));
+        bench.run(() -> handler.levelAnswered(D, FeatureLevel.BASE));
         assertThat(log.takeProposed()).isEmpty();
         Message.JoinReply reply = onlyReply();
         assertThat(reply.verdict()).isEqualTo(JoinVerdict.REFUSED);
-        assertThat(reply.detail()).contains("feature level " + FeatureLevel.NEWEST, "supports only level 1", "Install");
+        assertThat(reply.detail()).contains("feature level " + FeatureLevel.NEWEST, "supports only level 5", "Install");
     }
 
     @Test
-    void requestsThatCameTogetherAreNotTakenForSilence() {
-        log.append(new Command.RaiseLevel(FeatureLevel.NEWEST));
+    void requestsThatCameTogetherGetOneQuestion() {
         for (int i = 0; i < 20; i++) {
-            join(JOIN);
+            bench.run(() -> handler.handle(JOIN));
         }
         assertThat(outbox.take())
                 .containsExactly(new Outgoing.Sent(address(D), new Message.AskLevel(CLUSTER, FeatureLevel.NEWEST)));
@@ -282,6 +286,8 @@ class JoinHandlerTest {
 
     private void join(Message.Join join) {
         bench.run(() -> handler.handle(join));
+        outbox.take(Message.AskLevel.class);
+        bench.run(() -> handler.levelAnswered(join.node(), FeatureLevel.NEWEST));
     }
 
     private void settle() {

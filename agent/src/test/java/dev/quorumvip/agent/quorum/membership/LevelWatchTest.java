@@ -12,95 +12,76 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Member 1 watches; each has opened session 1, unless told otherwise. */
 class LevelWatchTest {
     private static final NodeId SELF = new NodeId(1);
     private static final Duration WINDOW = Duration.ofMinutes(7);
-    private static final FeatureLevel TWO = new FeatureLevel(2);
     private static final Set<SessionId> ALL = sessions(1, 2, 3);
 
-    private boolean restarted;
-    private final LevelWatch watch = new LevelWatch(SELF, WINDOW, () -> restarted);
+    private final LevelWatch watch = new LevelWatch(SELF, WINDOW);
     private ClusterState state = founded();
 
     @Test
-    void risesSoonInANewClusterWhereAllCanReadIt() {
+    void risesWhenAllHaveSupportedItForTheWindow() {
         assertThat(asked(0, ALL)).containsExactly(2L, 3L);
         answer(2, 1);
         answer(3, 1);
         watch.tick(state, ALL, 1);
-        assertThat(watch.rise(state, LevelWatch.NEW_CLUSTER.toNanos())).isEmpty();
-        assertThat(watch.untilRise(state, 1)).contains(LevelWatch.NEW_CLUSTER);
-        assertThat(watch.rise(state, 1 + LevelWatch.NEW_CLUSTER.toNanos())).contains(TWO);
-        apply(new Command.RaiseLevel(TWO));
+        assertThat(watch.untilRise(state, 1)).contains(WINDOW);
+        assertThat(watch.rise(state, WINDOW.toNanos())).isEmpty();
+        assertThat(watch.rise(state, 1 + WINDOW.toNanos())).contains(FeatureLevel.NEWEST);
+        apply(new Command.RaiseLevel(FeatureLevel.NEWEST));
         assertThat(watch.untilRise(state, Long.MAX_VALUE / 2))
                 .as("it has risen")
                 .isEmpty();
     }
 
-    @Test
-    void leavesTimeToGoBackAfterARestart() {
-        apply(new Command.OpenSession(new SessionId(new NodeId(3), 2)));
-        Set<SessionId> live = Set.of(session(1, 1), session(2, 1), session(3, 2));
-        watch.tick(state, live, 0);
-        answer(2, 1);
-        answer(3, 2, true);
-        watch.tick(state, live, 0);
-        assertThat(watch.rise(state, WINDOW.toNanos() - 1)).isEmpty();
-        assertThat(watch.rise(state, WINDOW.toNanos())).contains(TWO);
-    }
-
-    @Test
-    void leavesTimeToGoBackAfterItsOwnRestart() {
-        restarted = true;
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWindowStartsAgainAfterADowngradeButNotAfterARestart(boolean downgraded) {
         watch.tick(state, ALL, 0);
         answer(2, 1);
         answer(3, 1);
         watch.tick(state, ALL, 0);
-        assertThat(watch.untilRise(state, 0)).contains(WINDOW);
-    }
-
-    /** On a busy machine a new member may lose its first session while the cluster is being founded. */
-    @Test
-    void aMemberThatLostItsFirstSessionHasNotRestarted() {
         apply(new Command.OpenSession(session(3, 2)));
         Set<SessionId> live = Set.of(session(1, 1), session(2, 1), session(3, 2));
-        watch.tick(state, live, 0);
-        answer(2, 1);
+        long now = WINDOW.toNanos();
+        watch.tick(state, live, now);
+        assertThat(watch.rise(state, now)).as("its release is unknown").isEmpty();
+
+        answer(3, 2, downgraded ? FeatureLevel.BASE : FeatureLevel.NEWEST);
         answer(3, 2);
-        watch.tick(state, live, 0);
-        assertThat(watch.untilRise(state, 0)).contains(LevelWatch.NEW_CLUSTER);
+        watch.tick(state, live, now);
+
+        assertThat(watch.untilRise(state, now)).contains(downgraded ? WINDOW : Duration.ZERO);
     }
 
     @Test
-    void aMemberThatDoesNotAnswerKeepsItDownAndIsAskedEverLessOften() {
-        int questions = 0;
+    void aMemberThatDoesNotAnswerKeepsItDown() {
         Duration hour = Duration.ofHours(1);
-        for (long now = 0; now < hour.toNanos(); now += Duration.ofMillis(100).toNanos()) {
-            questions += asked(now, ALL).contains(3L) ? 1 : 0;
-            answer(2, 1);
-        }
-        assertThat(questions).isBetween(8, 14);
-        assertThat(watch.rise(state, hour.toNanos())).isEmpty();
-        assertThat(lacking(ALL)).containsExactly("n3 OLDER");
-    }
-
-    @Test
-    void statusCallsNoMemberOlderBeforeItsAnswerIsDue() {
-        long due = LevelWatch.ANSWER_DUE.toNanos();
-        assertThat(seenLacking(0)).as("before any request").containsExactly("n2 SILENT", "n3 SILENT");
-
         watch.tick(state, ALL, 0);
         answer(2, 1);
+        assertThat(asked(hour.toNanos(), ALL)).containsExactly(3L);
+        assertThat(watch.rise(state, hour.toNanos())).isEmpty();
+        assertThat(lacking(ALL)).containsExactly("n3 SILENT");
+    }
 
-        assertThat(seenLacking(due - 1)).as("n2 supports only level 2").containsExactly("n2 OLDER", "n3 SILENT");
-        assertThat(seenLacking(due)).containsExactly("n2 OLDER", "n3 OLDER");
+    @Test
+    void onlyAnAnswerShowsThatAMemberRunsAnOlderRelease() {
+        assertThat(lacking(ALL)).as("before any request").containsExactly("n2 SILENT", "n3 SILENT");
+        watch.tick(state, ALL, 0);
+        answer(2, 1, FeatureLevel.BASE);
+        watch.tick(state, ALL, Duration.ofHours(1).toNanos());
+        assertThat(lacking(ALL)).containsExactly("n2 OLDER", "n3 SILENT");
     }
 
     @Test
@@ -123,7 +104,7 @@ class LevelWatchTest {
         Set<SessionId> live = Set.of(session(1, 1), session(2, 1), session(3, 2));
         assertThat(asked(1, live)).containsExactly(3L);
         answer(3, 1);
-        assertThat(lacking(live)).containsExactly("n3 OLDER");
+        assertThat(lacking(live)).containsExactly("n3 SILENT");
         answer(3, 2);
         assertThat(lacking(live)).isEmpty();
     }
@@ -135,7 +116,7 @@ class LevelWatchTest {
         answer(3, 1);
         long later = Duration.ofHours(1).toNanos();
         assertThat(asked(later, ALL)).isEmpty();
-        apply(new Command.RaiseLevel(TWO));
+        apply(new Command.RaiseLevel(FeatureLevel.NEWEST));
         assertThat(asked(later, ALL)).containsExactly(2L, 3L);
         answer(2, 1);
         assertThat(asked(later * 2, ALL)).containsExactly(3L);
@@ -143,7 +124,7 @@ class LevelWatchTest {
 
     @Test
     void whoCannotReadTheClustersLevelIsTooOldForIt() {
-        apply(new Command.RaiseLevel(TWO));
+        apply(new Command.RaiseLevel(FeatureLevel.NEWEST));
         watch.tick(state, ALL, 0);
         answer(2, 1);
         assertThat(watch.tooOld(state, 1))
@@ -167,25 +148,19 @@ class LevelWatchTest {
                 .toList();
     }
 
-    private List<String> seenLacking(long now) {
-        return watch.seenLacking(state, FeatureLevel.NEWEST, ALL, now).stream()
-                .map(each -> each.member().name() + " " + each.why())
-                .toList();
-    }
-
     private List<String> lacking(Set<SessionId> live) {
-        return watch.lacking(state, TWO, live).stream()
+        return watch.lacking(state, live).stream()
                 .map(each -> each.member().name() + " " + each.why())
                 .toList();
     }
 
     private void answer(long node, long epoch) {
-        answer(node, epoch, false);
+        answer(node, epoch, FeatureLevel.NEWEST);
     }
 
-    private void answer(long node, long epoch, boolean afterRestart) {
+    private void answer(long node, long epoch, FeatureLevel supported) {
         watch.answered(
-                session(node, epoch), new Message.LevelReply(new UUID(1, 2), epoch, state.level(), TWO, afterRestart));
+                session(node, epoch), new Message.LevelReply(new UUID(1, 2), epoch, state.level(), supported, true));
     }
 
     private void apply(Command command) {
@@ -204,7 +179,8 @@ class LevelWatchTest {
 
     private static ClusterState founded() {
         ClusterState state = ClusterState.unfounded()
-                .apply(new Command.Found(new UUID(1, 2), SELF, "n1", address(1)))
+                .apply(new Command.Found(
+                        new UUID(1, 2), SELF, "n1", address(1), Optional.empty(), Optional.of(FeatureLevel.BASE)))
                 .state();
         for (long node = 2; node <= 3; node++) {
             state = state.apply(new Command.AddMember(new NodeId(node), "n" + node, address(node)))

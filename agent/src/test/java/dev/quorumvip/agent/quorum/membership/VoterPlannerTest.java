@@ -267,6 +267,32 @@ class VoterPlannerTest {
                         changeTo(one, one.voters().orElseThrow().with(new NodeId(3), address(3)))));
     }
 
+    @Test
+    void theOnlyVoteGoesToNoVoterThatHasBeenSilentSinceTheLastChange() {
+        ClusterState two = state(2, 2);
+
+        assertThat(stepTowardsOnlyVoterTwo(two, nodes(1))).isEmpty();
+        assertThat(stepTowardsOnlyVoterTwo(two, nodes(1, 2)))
+                .contains(new Step.Propose(
+                        changeTo(two, two.voters().orElseThrow().without(LEADER))));
+    }
+
+    private static Optional<Step> stepTowardsOnlyVoterTwo(ClusterState state, Set<NodeId> recent) {
+        return MembershipPlanner.next(new MembershipPlanner.View(
+                state,
+                raft(1, 2),
+                raft(1, 2),
+                available(nodes(1, 2), nodes()).withOnlyVoter(Optional.of(new NodeId(2))),
+                recent,
+                false,
+                new Successors(nodes(), nodes()),
+                false,
+                LEADER,
+                Optional.of(ReconfigurationEpoch.NONE),
+                new ReconfigurationEpoch(1, 1),
+                VoterRules.DEFAULT));
+    }
+
     private static Set<NodeId> votersAtLast(ClusterState first, Availability availability, VoterRules rules) {
         ClusterState state = first;
         for (int changes = 0; changes < 12; changes++) {

@@ -9,7 +9,6 @@ import static dev.quorumvip.agent.testkit.Sample.renewal;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -233,12 +232,9 @@ class NodeTableTest {
     }
 
     @Test
-    void theLinksOfANodeWithoutAReportAreUntestedFromLevelFour() {
+    void theLinksOfANodeWithoutAReportAreUntested() {
         peers.heard(renewal(A, 1, true), address(A), 0);
-        assertThat(peers.ports(0).untested())
-                .as("older agents report only blocked ports")
-                .isEmpty();
-        reachLevelFour();
+
         assertThat(peers.ports(0).untested()).containsExactly(A);
         peers.heard(A, new Unreachable(Sample.CLUSTER, List.of(), List.of()), 0);
         assertThat(peers.ports(0).untested()).isEmpty();
@@ -258,12 +254,5 @@ class NodeTableTest {
             assertThat(results.untested()).isEqualTo(second >= 5 && second < 10 ? Set.of(B) : Set.of());
             assertThat(results.blocked()).hasSize(second == 10 ? 2 : 0);
         }
-    }
-
-    private void reachLevelFour() {
-        ScriptedConsensus log = new ScriptedConsensus();
-        Sample.found(log);
-        log.append(new Command.RaiseLevel(FeatureLevel.FOURTH));
-        peers.observe(log.state());
     }
 }

@@ -2,15 +2,12 @@ package dev.quorumvip.agent.quorum.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.testkit.LoopBench;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ReporterTest {
     private static final Duration STEP = Duration.ofMillis(100);
@@ -30,7 +27,7 @@ class ReporterTest {
 
     @Test
     void sendsAChangeAtOnceAndThenLessAndLessOften() {
-        start(FeatureLevel.FOURTH, ReportKind.SEGMENTS);
+        start(ReportKind.SEGMENTS);
         pass(20_000);
         report(ReportKind.SEGMENTS, "first");
         assertThat(sent).containsExactly(0L, 100L, 400L, 1_300L, 4_000L, 12_000L, 20_000L);
@@ -41,17 +38,9 @@ class ReporterTest {
         assertThat(sent).containsExactly(20_100L, 20_200L);
     }
 
-    @ParameterizedTest
-    @CsvSource({"SEGMENTS, 400", "PORTS, 1000"})
-    void keepsThePaceThatVotersOfAnOlderReleaseExpect(ReportKind kind, long pause) {
-        start(FeatureLevel.THIRD, kind);
-        pass(5_000);
-        assertThat(sent.getLast() - sent.get(sent.size() - 2)).isEqualTo(pause);
-    }
-
     @Test
     void repeatsForAVoterThatMayLackTheReportAndInANewSession() {
-        start(FeatureLevel.FOURTH, ReportKind.ABILITIES);
+        start(ReportKind.ABILITIES);
         pass(5_000);
         sent.clear();
         for (int i = 0; i < 5; i++) {
@@ -59,13 +48,13 @@ class ReporterTest {
             pass(100);
         }
         assertThat(sent).as("once for all requests").hasSize(1);
-        bench.run(() -> reporter.renewing(2, FeatureLevel.FOURTH));
+        bench.run(() -> reporter.renewing(2));
         pass(100);
         assertThat(sent).hasSizeGreaterThan(1);
     }
 
-    private void start(FeatureLevel level, ReportKind kind) {
-        bench.run(() -> reporter.renewing(1, level));
+    private void start(ReportKind kind) {
+        bench.run(() -> reporter.renewing(1));
         report(kind, "first");
     }
 

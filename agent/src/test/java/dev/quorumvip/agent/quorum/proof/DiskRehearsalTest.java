@@ -88,6 +88,19 @@ class DiskRehearsalTest {
         assertThat(findings.all()).isEmpty();
     }
 
+    @Test
+    void aDiskOnItsReserveIsReportedAndStillCounts() {
+        result = Optional.of(new Result.Written(FAST, true));
+        rehearsal.start();
+        pass(Duration.ofSeconds(7));
+        assertThat(findings.all()).containsExactly(new MachineDiagnostic.DiskReserveInUse());
+        assertThat(rehearsal.state()).contains(DiskState.OK);
+
+        result = Optional.of(new Result.Written(FAST));
+        pass(DiskRehearsal.INTERVAL);
+        assertThat(findings.all()).isEmpty();
+    }
+
     private void write(Consumer<Result> then) {
         writes++;
         result.ifPresentOrElse(then, () -> unfinished.add(then));

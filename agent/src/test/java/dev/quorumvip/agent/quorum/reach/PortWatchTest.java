@@ -7,7 +7,6 @@ import static dev.quorumvip.agent.testkit.Sample.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.reach.PortWatch.Blocked;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,8 +38,6 @@ class PortWatchTest {
         private volatile boolean udp = true;
         private volatile boolean renews = true;
         private volatile boolean starting;
-        private volatile boolean older;
-        private volatile FeatureLevel level = FeatureLevel.THIRD;
         private volatile Message.@Nullable Unreachable report;
 
         @Override
@@ -50,23 +46,13 @@ class PortWatchTest {
         }
 
         @Override
-        public void report(Message.Unreachable ports, Predicate<NodeId> readers) {
-            report = readers.test(B) ? ports : null;
-        }
-
-        @Override
-        public FeatureLevel level() {
-            return level;
+        public void report(Message.Unreachable ports) {
+            report = ports;
         }
 
         @Override
         public boolean heard(NodeId node) {
             return renews;
-        }
-
-        @Override
-        public boolean allRead() {
-            return !older;
         }
 
         @Override
@@ -128,17 +114,6 @@ class PortWatchTest {
     }
 
     @Test
-    void sendsNothingToAnOlderReleaseAndStillTestsTcp() {
-        peer.older = true;
-        peer.tcp = false;
-        start(Duration.ofSeconds(6));
-
-        assertThat(sent).isEmpty();
-        assertThat(peer.report).isNull();
-        assertThat(bench.ask(watch::blocked)).containsExactly(new Blocked(A, B, Protocol.TCP));
-    }
-
-    @Test
     void reportsNothingBeforeTheFirstResult() {
         peer.tcp = false;
         start(Duration.ofSeconds(2));
@@ -146,16 +121,13 @@ class PortWatchTest {
     }
 
     @Test
-    void reportsAMemberThatFallsSilentAtOnceButOnlyFromLevelFour() {
+    void reportsAMemberThatFallsSilentAtOnce() {
         start(Duration.ofSeconds(2));
         peer.tcp = false;
         peer.udp = false;
         peer.renews = false;
         pass(Duration.ofSeconds(3));
-        assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(), List.of()));
 
-        peer.level = FeatureLevel.FOURTH;
-        pass(Duration.ofSeconds(2));
         assertThat(peer.report).isEqualTo(new Message.Unreachable(CLUSTER, List.of(B), List.of(B)));
         assertThat(bench.ask(watch::blocked)).isEmpty();
     }

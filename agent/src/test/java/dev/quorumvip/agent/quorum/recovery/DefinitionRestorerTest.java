@@ -4,7 +4,6 @@ import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -39,7 +38,6 @@ class DefinitionRestorerTest {
 
     private void define(int vips) {
         lost.append(
-                new Command.RaiseLevel(FeatureLevel.SECOND),
                 new Command.KeepEven(2),
                 new Command.LabelMember(A, new TreeMap<>(Map.of("rack", "1"))),
                 new Command.DrainMember(A, true));
@@ -88,7 +86,7 @@ class DefinitionRestorerTest {
     @Test
     void leavesAVipThatWasSetSinceTheRecovery() throws Exception {
         define(2);
-        recovered.append(new Command.RaiseLevel(FeatureLevel.SECOND), new Command.SetVip("vip-0", definition(7)));
+        recovered.append(new Command.SetVip("vip-0", definition(7)));
 
         ClusterState state = restore(true);
 

@@ -86,13 +86,16 @@ class MemberSurveyTest {
     }
 
     @Test
-    void copyThatAnOlderReleaseMayReadHasNoIdsAndCountsAddresses() {
+    void aCopyWithoutIdsCountsAddresses() {
         MemberSurvey survey = new MemberSurvey(CLUSTER, A, address(A));
-        SavedDefinitions copy = saved(0).forItsLevel();
+        List<SavedDefinitions.Member> members = Stream.of(A, B, C)
+                .map(id -> new SavedDefinitions.Member("n" + id, address(id), true, Optional.empty()))
+                .toList();
+        SavedDefinitions copy = new SavedDefinitions(
+                CLUSTER, 7, 3, 0, List.of(), 0, members, Optional.empty(), false, Optional.empty());
         survey.addMembers(copy);
         survey.heard(C, address(C));
 
-        assertThat(copy.members()).allMatch(member -> member.nodeId().isEmpty());
         assertThat(survey.majorityAnswers()).isTrue();
     }
 

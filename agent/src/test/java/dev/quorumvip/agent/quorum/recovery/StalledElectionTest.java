@@ -130,6 +130,9 @@ class StalledElectionTest {
         public void ifAccepts(ClusterAddress member, Runnable then) {}
 
         @Override
+        public void ifRefuses(ClusterAddress member, Runnable then) {}
+
+        @Override
         public void ifOwnAddressIsLost(Runnable then) {}
     }
 }

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.quorum.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.MessagePages;
@@ -23,30 +22,24 @@ class HoldingPagesTest {
     @Test
     void listsManyVipsThreeTimesAndThenEveryTwentySeconds() {
         hold(TWO_PAGES);
-        assertThat(renewals(410, FeatureLevel.NEWEST)).isEqualTo("LLLLLL" + (".".repeat(199) + "LL").repeat(2) + "..");
+        assertThat(renewals(410)).isEqualTo("LLLLLL" + (".".repeat(199) + "LL").repeat(2) + "..");
     }
 
     @Test
     void listsThemAgainAtOnceAfterAChangeAndWhenAsked() {
         hold(5);
-        assertThat(renewals(5, FeatureLevel.NEWEST)).isEqualTo("LLL..");
+        assertThat(renewals(5)).isEqualTo("LLL..");
         hold(TWO_PAGES);
-        assertThat(renewals(8, FeatureLevel.NEWEST)).isEqualTo("LLLLLL..");
+        assertThat(renewals(8)).isEqualTo("LLLLLL..");
         pages.listAgain();
-        assertThat(renewals(8, FeatureLevel.NEWEST)).isEqualTo("LLLLLL..");
+        assertThat(renewals(8)).isEqualTo("LLLLLL..");
     }
 
     @Test
     void alwaysListsFewVipsOrNone() {
-        assertThat(renewals(50, FeatureLevel.NEWEST)).isEqualTo("L".repeat(50));
+        assertThat(renewals(50)).isEqualTo("L".repeat(50));
         hold(4);
-        assertThat(renewals(50, FeatureLevel.NEWEST)).isEqualTo("L".repeat(50));
-    }
-
-    @Test
-    void leavesNothingOutBesideRelease010() {
-        hold(TWO_PAGES);
-        assertThat(renewals(50, FeatureLevel.FIRST)).isEqualTo("L".repeat(50));
+        assertThat(renewals(50)).isEqualTo("L".repeat(50));
     }
 
     private void hold(int count) {
@@ -57,11 +50,11 @@ class HoldingPagesTest {
     }
 
     /** An L for each renewal with the page of its round, and a dot for each that says nothing. */
-    private String renewals(int count, FeatureLevel level) {
+    private String renewals(int count) {
         StringBuilder told = new StringBuilder();
         for (int i = 0; i < count; i++) {
             round++;
-            Page<Holding> page = pages.next(round, level, round * INTERVAL.toNanos());
+            Page<Holding> page = pages.next(round, round * INTERVAL.toNanos());
             if (page.equals(MessagePages.holding(all, round))) {
                 told.append('L');
             } else {

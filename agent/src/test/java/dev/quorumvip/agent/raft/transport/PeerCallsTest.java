@@ -245,23 +245,18 @@ class PeerCallsTest {
         }
     }
 
-    /** As 0.1.0 does it: several requests in one call, sent without waiting for the answers. */
+    /** The previous release ends its side of a streaming call only after the answer. */
     @Test
-    void answersAStreamOfRequestsInOrder() throws Exception {
+    void answersBeforeTheClientHasEndedItsStream() throws Exception {
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(address).usePlaintext().build();
         try {
             BlockingClientCall<byte[], byte[]> call =
                     ClientCalls.blockingBidiStreamingCall(channel, ECHO_EACH.descriptor(), CallOptions.DEFAULT);
-            List<Integer> lengths = List.of(0, 200_000, 3, 200_000, 5);
-            for (int length : lengths) {
-                call.write(bytes(length));
-            }
-            call.halfClose();
+            call.write(bytes(200_000));
 
-            for (int length : lengths) {
-                assertThat(call.read()).isEqualTo(bytes(length));
-            }
+            assertThat(call.read()).isEqualTo(bytes(200_000));
+            call.halfClose();
             assertThat(call.read()).isNull();
         } finally {
             channel.shutdownNow();

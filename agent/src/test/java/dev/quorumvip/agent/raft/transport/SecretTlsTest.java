@@ -44,9 +44,9 @@ class SecretTlsTest {
 
     @Test
     void holdersOfTheSecretCallEachOther() throws IOException {
-        serve(tlsOnly(new SecretIdentity(OLD)));
+        serve(PortSecurity.of(new SecretIdentity(OLD)));
 
-        assertThat(call(client(tlsOnly(new SecretIdentity(OLD))))).isEqualTo(HELLO);
+        assertThat(call(client(PortSecurity.of(new SecretIdentity(OLD))))).isEqualTo(HELLO);
     }
 
     @Test
@@ -71,34 +71,31 @@ class SecretTlsTest {
         SecretIdentity both = new SecretIdentity(OLD);
         both.accept(NEW);
         for (byte[] secret : new byte[][] {OLD, NEW}) {
-            serve(tlsOnly(both));
-            assertThat(call(client(tlsOnly(new SecretIdentity(secret))))).isEqualTo(HELLO);
+            serve(PortSecurity.of(both));
+            assertThat(call(client(PortSecurity.of(new SecretIdentity(secret)))))
+                    .isEqualTo(HELLO);
             closeAll();
-            serve(tlsOnly(new SecretIdentity(secret)));
-            assertThat(call(client(tlsOnly(both)))).isEqualTo(HELLO);
+            serve(PortSecurity.of(new SecretIdentity(secret)));
+            assertThat(call(client(PortSecurity.of(both)))).isEqualTo(HELLO);
             closeAll();
         }
     }
 
     @Test
-    void anOlderClientIsAnsweredUntilTlsIsRequired() throws IOException {
+    void aClientWithoutTlsIsNeverAnswered() throws IOException {
         PortSecurity server = PortSecurity.of(new SecretIdentity(OLD));
         serve(server);
-        PeerClient older = client(PortSecurity.none());
-        assertThat(call(older)).isEqualTo(HELLO);
 
-        server.requireTls();
+        assertThatThrownBy(() -> call(client(PortSecurity.none()))).isInstanceOf(IOException.class);
 
-        assertThatThrownBy(() -> call(older)).as("on its open connection").isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> call(older)).as("on a new one").isInstanceOf(IOException.class);
-        assertThat(answered).hasValue(1);
+        assertThat(answered).hasValue(0);
         assertThat(server.problems().recent())
                 .containsExactly(new MachineDiagnostic.TlsMismatch(InetAddress.getLoopbackAddress(), true));
     }
 
     @Test
-    void anOlderServerIsCalledInPlaintextUntilTlsIsRequired() throws IOException {
-        Server older = NettyServerBuilder.forAddress(address)
+    void aServerWithoutTlsIsNeverCalled() throws IOException {
+        Server plain = NettyServerBuilder.forAddress(address)
                 .addService(ServerServiceDefinition.builder("ratis.grpc.RaftServerProtocolService")
                         .addMethod(
                                 PeerMethod.REQUEST_VOTE.descriptor(), ServerCalls.asyncUnaryCall((request, reply) -> {
@@ -109,22 +106,13 @@ class SecretTlsTest {
                         .build())
                 .build()
                 .start();
-        toClose.push(() -> older.shutdownNow().awaitTermination());
+        toClose.push(() -> plain.shutdownNow().awaitTermination());
         PortSecurity security = PortSecurity.of(new SecretIdentity(OLD));
         PeerClient client = client(security);
-        assertThat(call(client)).isEqualTo(HELLO);
 
-        security.requireTls();
-
-        assertThatThrownBy(() -> call(client)).as("on its open connection").isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> call(client)).as("on a new one").isInstanceOf(IOException.class);
-        assertThat(answered).hasValue(1);
-    }
-
-    private static PortSecurity tlsOnly(SecretIdentity identity) {
-        PortSecurity security = PortSecurity.of(identity);
-        security.requireTls();
-        return security;
+        assertThatThrownBy(() -> call(client)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> call(client)).as("on the next connection").isInstanceOf(IOException.class);
+        assertThat(answered).hasValue(0);
     }
 
     private void serve(PortSecurity security) throws IOException {

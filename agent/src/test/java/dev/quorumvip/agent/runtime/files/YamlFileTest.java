@@ -3,6 +3,7 @@ package dev.quorumvip.agent.runtime.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,10 +20,54 @@ class YamlFileTest {
                 "{\n\t\"a\": {\n\t\t\"b\": [1, \"x\"]\n\t}\n}\n",
                 "---\na:\n  b:\n    - 1\n    - x\u00a0\n",
                 "z: &z {b: [1, x]}\na: *z\n",
+                "\t# comment\n\t\na:\t&z\t{b: [1, x]}\n\t",
                 "z: &z {b: [1, x]}\na:\n  <<: *z\n",
             })
     void readsTheSameWhereverTheWhiteSpaceIs(String text) throws Exception {
         assertThat(YamlFile.parse(text).orElseThrow().json().get("a")).hasToString("{\"b\":[1,\"x\"]}");
+    }
+
+    @Test
+    void keepsTabsWithinValues() throws Exception {
+        assertThat(YamlFile.parse("a:\t'\ud83d\ude00\tx'\nb:\ty\tz\t\nc:\t|\n  1\n  \t2\t\n")
+                        .orElseThrow()
+                        .json()
+                        .valueStream()
+                        .map(JsonNode::asText))
+                .containsExactly("\ud83d\ude00\tx", "y\tz", "1\n\t2\t\n");
+    }
+
+    /** If the text were read again for each tab, this would not end. */
+    @Test
+    void readsManyTabs() throws Exception {
+        assertThat(YamlFile.manyDocuments("[\n" + "\t\t1,\n".repeat(50_000) + "]")
+                        .getFirst()
+                        .json())
+                .hasSize(50_000);
+        assertThat(YamlFile.manyDocuments("-\t1\n".repeat(50_000)).getFirst().json())
+                .hasSize(50_000);
+    }
+
+    @Test
+    void refusesTooManyValuesBeforeItBuildsThem() {
+        assertThat(catchThrowableOfType(UnreadableTextException.class, () -> YamlFile.parse("- 1\n".repeat(700_000))))
+                .hasMessageContaining("too many values");
+    }
+
+    @Test
+    void takesFewerValuesIfTheyAreLong() throws Exception {
+        assertThat(YamlFile.parse("- x\n".repeat(37_000)).orElseThrow().json()).hasSize(37_000);
+        assertThat(catchThrowableOfType(
+                        UnreadableTextException.class,
+                        () -> YamlFile.parse(("- " + "x".repeat(70) + "\n").repeat(37_000))))
+                .hasMessageContaining("too many values");
+    }
+
+    @Test
+    void refusesAnEndlessWord() {
+        assertThat(catchThrowableOfType(
+                        UnreadableTextException.class, () -> YamlFile.parse("a: " + "x".repeat(3_000_000))))
+                .hasMessageContaining("longer than 131072 characters");
     }
 
     @Test
@@ -41,6 +86,7 @@ class YamlFileTest {
                 "a:\\n\\tb: 1| 2| TAB",
                 "a: 1\\nb:\\2402\\nc: 3| 2| no-break space",
                 "a: 1\\na: 2| 2| duplicate key a",
+                "a:\\n  b:\\2402| 2| no-break space",
                 "a: *b| 1| undefined alias b",
                 "a: &a [*a]| 1| is recursive",
                 "a: 1\\n<<: 2| 2| merging",

@@ -199,7 +199,7 @@ class AgentMetricsTest {
         metrics.healthChecked("http", "passed", Duration.ofMillis(1));
         metrics.voterRefused("SESSION_CLOSED");
         metrics.renewalRefused("STALE_VOTER_SET");
-        metrics.fenceLayer("timer", true);
+        metrics.fenceLayer("timer", () -> true);
         metrics.watchQueue("agent", () -> 0);
         String documentation = Files.readString(Path.of("../docs/machines/MONITORING.md"));
         List<String> names = registry.scrape()

@@ -8,9 +8,10 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
-import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.definition.Gateways;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
@@ -102,7 +103,7 @@ public final class HolderBench implements HolderListener {
                 gates,
                 new FencePlan(WINDOW, LIFETIME, LEASE),
                 nodeDefault,
-                new Rules(),
+                this::definition,
                 this);
         links.put(SimulatedLinkTable.up(ETH0, "eth0"));
         links.put(SimulatedLinkTable.up(ETH1, "eth1"));
@@ -209,21 +210,11 @@ public final class HolderBench implements HolderListener {
         told.add("kept " + kept.stream().map(h -> h.vip().vip()).toList());
     }
 
-    private final class Rules implements HolderRules {
-        @Override
-        public AnnouncementSchedule announcement(String vip) {
-            return VipDefinition.DEFAULT_ANNOUNCEMENT;
-        }
-
-        @Override
-        public boolean staysWithoutQuorum(String vip) {
-            return staying.contains(vip);
-        }
-
-        @Override
-        public List<InetAddress> gateways(String vip) {
-            gatewaysAsked++;
-            return gateways.getOrDefault(vip, List.of());
-        }
+    private VipDefinition definition(AssignedVip vip) {
+        gatewaysAsked++;
+        return HolderRules.DEFAULTS
+                .of(vip)
+                .withOnQuorumLoss(staying.contains(vip.vip()) ? QuorumLossPolicy.KEEP : QuorumLossPolicy.RELEASE)
+                .answeringBy(new Gateways(gateways.getOrDefault(vip.vip(), List.of())));
     }
 }

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.HookMemory;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,7 +164,7 @@ class HookRunnerTest {
 
         memory = data.hookMemory();
         runner = runner(hook, LONG);
-        new HookWatch("a", Set.of("web"), memory::recall, runner::tell).start();
+        new HookWatch("a", Set.of("web"), vip -> HookCall.recalled(memory, vip), runner::tell).start();
         runner.close();
 
         assertThat(said())

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.serving.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
@@ -43,8 +42,7 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
     private final List<Call> calls = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
     private final ProviderAdvertiser advertiser =
-            new ProviderAdvertiser(PROVIDER, this::start, bench.loop, findings, () -> this.level, this);
-    private volatile FeatureLevel level = FeatureLevel.NEWEST;
+            new ProviderAdvertiser(PROVIDER, this::start, bench.loop, findings, this);
     private volatile boolean leased = true;
 
     @AfterEach
@@ -120,9 +118,6 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
         assertThat(advertiser.inability(a)).isEmpty();
         answerAfter(2_000, "check 0 192.0.2.5", 127);
         assertThat(advertiser.inability(a)).contains(InabilityReason.PROVIDER_FAILING);
-        level = FeatureLevel.THIRD;
-        assertThat(advertiser.inability(a)).as("older agents cannot read it").isEmpty();
-        level = FeatureLevel.FOURTH;
         answerAfter(5_000, "check 0 192.0.2.6", 1);
         assertThat(advertiser.inability(a)).isEmpty();
     }

@@ -60,11 +60,12 @@ final class CatalogueSamples {
                 new Diagnostic.NotAdmitted(List.of(ADDRESS), false, Optional.empty()),
                 new Diagnostic.NotAdmitted(List.of(ADDRESS), true, Optional.of("another member is named 'a'")),
                 new Diagnostic.OutsideCluster("a", MembershipState.JOINING),
-                new Diagnostic.AgentWarning("a warning of an agent before 0.3.0"),
                 new Diagnostic.ClusterReplaced(ADDRESS),
                 new Diagnostic.Removed(),
                 new Diagnostic.NameNotChanged("a", "b"),
                 new Diagnostic.MemberSilent("b", ADDRESS.toString()),
+                new Diagnostic.VoterWithoutLog(),
+                new Diagnostic.StatusUnknown("a"),
                 new Diagnostic.VoterDistant("c", List.of("a", "b"), Duration.ofSeconds(2)),
                 new Diagnostic.VoterDistant("c", List.of("a"), Duration.ofSeconds(4)),
                 new MachineDiagnostic.DiskTrouble(DiskState.SLOW, ""),
@@ -75,8 +76,10 @@ final class CatalogueSamples {
                 new MachineDiagnostic.DiskTrouble(
                         DiskState.FAILING, "/var/lib/quorumvip/rehearsal: Input/output error"),
                 new MachineDiagnostic.DiskTrouble(DiskState.HUNG, ""),
+                new MachineDiagnostic.DiskReserveInUse(),
                 new Diagnostic.MemberDrained("b"),
                 new Diagnostic.OlderRelease("b"),
+                new Diagnostic.UpgradeBlocked(List.of("b")),
                 new Diagnostic.PortBlocked(List.of("a"), "b", ADDRESS, "UDP"),
                 new Diagnostic.JoinBlocked("b", ADDRESS)));
         all.addAll(List.of(Diagnostic.Awaits.values()));
@@ -149,7 +152,7 @@ final class CatalogueSamples {
         List<Diagnostic> all = new ArrayList<>(List.of(
                 new MachineDiagnostic.NoKernelFence(false, ERROR),
                 new MachineDiagnostic.NoKernelFence(true, "switched off by --kernel-fence off"),
-                new MachineDiagnostic.PortsNotLimited(ERROR),
+                new MachineDiagnostic.PortsNotLimited(Optional.of(ERROR)),
                 new MachineDiagnostic.NoEgress(ERROR),
                 new MachineDiagnostic.InterfaceDown("eth0"),
                 sysctl("ipv4.conf.eth0.proxy_arp", 1, Harm.PROXY_ARP),
@@ -163,6 +166,7 @@ final class CatalogueSamples {
                 sysctl("ipv4.conf.eth0.drop_gratuitous_arp", 1, Harm.ANNOUNCEMENTS_IGNORED),
                 sysctl("ipv4.icmp_echo_ignore_all", 1, Harm.PING_IGNORED),
                 new MachineDiagnostic.NoIpv6("eth0", List.of()),
+                new MachineDiagnostic.FenceUsesTransactions(FenceFault.LOOPBACK_WITHOUT_ARP),
                 fenceFails("IPv4", FenceFault.LOOPBACK_WITHOUT_ARP),
                 fenceFails("IPv4", FenceFault.LOOPBACK_DOWN),
                 fenceFails("IPv4", FenceFault.FILTERED),

@@ -27,8 +27,10 @@ class CatalogueTest {
     private static final Path PROSE = Path.of("src/test/resources/catalogue.txt");
     private static final Path MANUAL = Path.of("../docs/machines/TROUBLESHOOTING.md");
     private static final String HEAD = "| code | severity | example | action |\n| --- | --- | --- | --- |\n";
-    private static final List<Path> ADVICE_TESTS =
-            List.of(Path.of("src/test/java/dev/quorumvip/agent/simulation"), Path.of("../e2e/src/test/java"));
+    private static final List<Path> ADVICE_TESTS = List.of(
+            Path.of("src/test/java/dev/quorumvip/agent/simulation"),
+            Path.of("../cli/src/test/java"),
+            Path.of("../e2e/src/test/java"));
 
     /** A quoted phrase that begins with the name of a program. */
     private static final Pattern COMMAND =
@@ -113,7 +115,7 @@ class CatalogueTest {
     @Test
     void aTestCausesEachFinding() throws IOException {
         assertThat(calls("awaitFinding|followAdvice").map(call -> FindingCode.valueOf(call.group(1))))
-                .as("the codes that a test sees in the status; see docs/adr/0052-typed-findings.md")
+                .as("the codes that a test sees in the status; see docs/adr/0028-findings.md")
                 .contains(FindingCode.values());
     }
 

@@ -445,10 +445,10 @@ public final class Announcer implements Advertiser, AutoCloseable {
     }
 
     private static String kind(NeighbourPacket packet) {
-        return switch (packet) {
-            case ArpPacket arp -> arp.operation() == ArpPacket.Operation.REQUEST ? "request" : "reply";
-            case NdpPacket advertisement -> "advertisement";
-        };
+        if (packet instanceof ArpPacket arp) {
+            return arp.operation() == ArpPacket.Operation.REQUEST ? "request" : "reply";
+        }
+        return "advertisement";
     }
 
     private FramePort port(Link link) throws FramePortException {

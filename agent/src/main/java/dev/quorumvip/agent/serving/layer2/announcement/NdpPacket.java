@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.layer2.announcement;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.protocol.InternetChecksum;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import java.io.UncheckedIOException;
@@ -64,7 +65,6 @@ public record NdpPacket(
     private static final int VERSION = 6;
     public static final int NEXT_HEADER_ICMPV6 = 58; // RFC 4443 §2.1
     private static final int HOP_LIMIT = 255; // RFC 4861 §7.1: a forwarded packet has less
-    private static final int ALL_ONES = 0xffff;
 
     /** The two messages, and the option with a MAC address that belongs to each. */
     public enum Kind {
@@ -132,7 +132,7 @@ public record NdpPacket(
         PacketReader message = in.window(length, "ICMPv6 message");
         Kind kind = kind(message);
         message.expect(1, 0, "code");
-        check(sum(frame, length) == ALL_ONES, "checksum: wrong", message.position());
+        check(checksum(frame, length) == 0, "checksum: wrong", message.position());
         message.u16("checksum");
         int flagsAt = message.position();
         int flags = message.u8("flags") & (kind == Kind.ADVERTISEMENT ? ROUTER | SOLICITED | OVERRIDE : 0);
@@ -178,7 +178,7 @@ public record NdpPacket(
                 .put(target.getAddress());
         linkLayer.ifPresent(mac -> out.put((byte) kind.option).put((byte) 1).put(mac.toBytes()));
         byte[] frame = out.array();
-        out.putShort(CHECKSUM_AT, (short) ~sum(frame, length));
+        out.putShort(CHECKSUM_AT, checksum(frame, length));
         return frame;
     }
 
@@ -220,22 +220,10 @@ public record NdpPacket(
         throw new PacketFormatException("type: " + type + " is neither solicitation nor advertisement", at);
     }
 
-    /**
-     * RFC 4443 §2.3: the ones' complement sum of addresses, length, next header and message. If the message contains a
-     * correct checksum, all bits of the sum are ones.
-     */
-    private static int sum(byte[] frame, int length) {
-        int sum = length + NEXT_HEADER_ICMPV6;
-        int end = MESSAGE_AT + length;
-        for (int at = ADDRESSES_AT; at < end; at++) {
-            int octet = Byte.toUnsignedInt(frame[at]);
-            // The summed part begins at an even offset, so an odd offset is the second half of a 16-bit word.
-            sum += at % 2 == 0 ? octet << Byte.SIZE : octet;
-        }
-        while (sum >>> Short.SIZE != 0) {
-            sum = (sum & ALL_ONES) + (sum >>> Short.SIZE);
-        }
-        return sum;
+    /** RFC 4443 §2.3: it covers the addresses, the length, the next header and the message. */
+    private static short checksum(byte[] frame, int length) {
+        return InternetChecksum.of(
+                ByteBuffer.wrap(frame), ADDRESSES_AT, MESSAGE_AT + length, length + NEXT_HEADER_ICMPV6);
     }
 
     private static void check(boolean valid, String problem, int at) throws PacketFormatException {

@@ -78,10 +78,9 @@ public sealed interface NeighbourPacket permits ArpPacket, NdpPacket {
      * @param router whether this machine forwards IPv6 packets from that interface
      */
     static List<NeighbourPacket> announcements(MacAddress mac, InetAddress ip, boolean router) {
-        return switch (ip) {
-            case Inet4Address v4 -> List.of(ArpPacket.gratuitousRequest(mac, v4), ArpPacket.gratuitousReply(mac, v4));
-            case Inet6Address v6 -> List.of(NdpPacket.unsolicited(mac, v6, router));
-            default -> throw new IllegalArgumentException(ip + " is neither IPv4 nor IPv6");
-        };
+        // Not a pattern switch: the JVM would generate its class during the first takeover, and cannot cache it.
+        return ip instanceof Inet4Address v4
+                ? List.of(ArpPacket.gratuitousRequest(mac, v4), ArpPacket.gratuitousReply(mac, v4))
+                : List.of(NdpPacket.unsolicited(mac, (Inet6Address) ip, router));
     }
 }

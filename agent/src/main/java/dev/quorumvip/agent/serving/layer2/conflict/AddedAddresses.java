@@ -12,6 +12,7 @@ import dev.quorumvip.agent.serving.holder.StrayAddress;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
+import dev.quorumvip.retry.Backoff;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -37,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class AddedAddresses {
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
     private final RandomGenerator random;
     private final ConflictDetector.Surroundings surroundings;
@@ -63,7 +63,7 @@ final class AddedAddresses {
         private @Nullable NeighbourClaim conflict;
         private boolean cleared;
         private long dueNanos;
-        private long pauseNanos = FIRST_PAUSE.toNanos();
+        private Duration pause = Duration.ZERO;
 
         Addition(InetAddress ip, AssignedVip vip, long now) {
             this.ip = ip;
@@ -73,8 +73,8 @@ final class AddedAddresses {
 
         void postpone(long now) {
             cleared = false;
-            dueNanos = now + pauseNanos;
-            pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE.toNanos());
+            pause = BACKOFF.after(pause);
+            dueNanos = now + pause.toNanos();
         }
 
         OptionalLong nextTickNanos() {
@@ -131,7 +131,7 @@ final class AddedAddresses {
     /** The addresses that have failed at least once, and are not bound. */
     List<Diagnostic> notAdded() {
         return additions.values().stream()
-                .filter(addition -> !addition.cleared && addition.pauseNanos > FIRST_PAUSE.toNanos())
+                .filter(addition -> !addition.cleared && addition.pause.isPositive())
                 .<Diagnostic>map(addition -> new MachineDiagnostic.AddressNotAdded(
                         addition.vip.vip(),
                         addition.ip,

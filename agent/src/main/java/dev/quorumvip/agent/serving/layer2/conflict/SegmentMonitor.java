@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
@@ -111,6 +112,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
 
         void refuse(AssignedVip vip);
 
+        /** Sets the addresses that this machine must not serve without a grant. */
+        void block(Set<InetAddress> ips);
+
         /** Tells the leader which other machine has an address of the VIP; empty when the conflict is over. */
         void tellLeader(String vip, Optional<Claimant> claimant);
 
@@ -174,7 +178,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         this.owner = owner;
         this.conflicts = new ConflictDetector(loop, new SplittableRandom(self.value()), this);
         this.witness = new ObserverMonitor(loop, this);
-        this.strays = new StrayWatch(loop, keeper.strays(), this);
+        this.strays = new StrayWatch(loop, keeper.strays(), addresses, this);
         this.reach = new ReachMonitor(loop, addresses, links, keeper, this);
         this.retarget = new Alarm(loop, this::retarget);
         this.tell = new Alarm(loop, this::tellOthers);
@@ -223,6 +227,15 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         reach.defined(all.values().stream().filter(VipDefinition::isLayer2).toList());
     }
 
+    /** Sets the cluster's state, from this node's replica or from the leader. */
+    public void learnClaims(ClusterState known) {
+        strays.claimed(() -> ClaimedAddresses.of(known, self));
+    }
+
+    void block(Set<InetAddress> ips) {
+        owner.block(ips);
+    }
+
     /** A new session has begun. */
     public void sessionOpened() {
         strays.sessionOpened();
@@ -242,12 +255,6 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         boolean otherVips = now.vips() != state.vips();
         boolean otherVoters = !now.voters().equals(state.voters());
         state = now;
-        if (otherMembers) {
-            membersAre(now.members().values().stream()
-                    .filter(member -> !member.id().equals(self))
-                    .flatMap(member -> member.macs().stream())
-                    .collect(Collectors.toSet()));
-        }
         if (otherVips) {
             conflicts.logMoved();
         }
@@ -256,9 +263,12 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         }
     }
 
-    /** Sets the MAC addresses of the other members. */
-    public void membersAre(Set<MacAddress> macs) {
-        members = macs;
+    /** Learns the MAC addresses of the other members. */
+    public void membersAre(Collection<Member> all) {
+        members = all.stream()
+                .filter(member -> !member.id().equals(self))
+                .flatMap(member -> member.macs().stream())
+                .collect(Collectors.toSet());
         know();
     }
 

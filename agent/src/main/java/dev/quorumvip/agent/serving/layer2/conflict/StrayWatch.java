@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>After a change of definitions, addresses or interfaces it looks for such addresses, once for many changes.
  *   <li>If clients can reach one, it reports a conflict to the leader, and repeats that while the address is there.
  *   <li>When the last one of a VIP has gone, it reports the end of the conflict, twice.
+ *   <li>It blocks the {@linkplain ClaimedAddresses claimed addresses} in the kernel fence, even before they appear here.
  * </ul>
  *
  * <p>Call it only on the loop's thread.
@@ -48,19 +51,25 @@ final class StrayWatch {
     private static final Duration TELL_SOON_AGAIN = Duration.ofSeconds(1);
 
     private final StrayAddresses addresses;
+    private final AddressTable local;
     private final SegmentMonitor segment;
     private final Alarm look;
     private final Alarm again;
+    private final Alarm readClaims;
     private List<Sought> vips = List.of();
     private Set<InetAddress> ips = Set.of();
     private List<StrayAddress> strays = List.of();
+    private Supplier<ClaimedAddresses> claims = () -> ClaimedAddresses.NONE;
+    private ClaimedAddresses claimed = ClaimedAddresses.NONE;
     private Set<String> over = Set.of();
 
-    StrayWatch(AgentLoop loop, StrayAddresses addresses, SegmentMonitor segment) {
+    StrayWatch(AgentLoop loop, StrayAddresses addresses, AddressTable local, SegmentMonitor segment) {
+        this.local = local;
         this.addresses = addresses;
         this.segment = segment;
         this.look = new Alarm(loop, this::look);
         this.again = new Alarm(loop, this::again);
+        this.readClaims = new Alarm(loop, this::readClaims);
     }
 
     /** Sets the definitions of all VIPs, including those that only other nodes may hold. */
@@ -75,12 +84,26 @@ final class StrayWatch {
         look.within(LOOK_WITHIN);
     }
 
+    /** @param now is called later, and only once for many changes, so that a failover does not wait for it */
+    void claimed(Supplier<ClaimedAddresses> now) {
+        claims = now;
+        readClaims.within(LOOK_WITHIN);
+    }
+
+    private void readClaims() {
+        ClaimedAddresses before = claimed;
+        claimed = claims.get();
+        if (!claimed.equals(before)) {
+            look();
+        }
+    }
+
     /** An interface or an address has changed. */
     void observe(NetworkEvent event) {
         boolean concerned = switch (event) {
-            case NetworkEvent.AddressAdded(BoundAddress address) -> ips.contains(address.ip());
-            case NetworkEvent.AddressRemoved(int index, InetAddress ip, int prefixLength) ->
-                strays.stream().anyMatch(stray -> stray.address().ip().equals(ip));
+            case NetworkEvent.AddressAdded(BoundAddress address) ->
+                ips.contains(address.ip()) || (!address.ours() && !strays.isEmpty());
+            case NetworkEvent.AddressRemoved removed -> !strays.isEmpty();
             case NetworkEvent.LinkChanged changed -> true;
             case NetworkEvent.LinkRemoved removed -> true;
             case NetworkEvent.Resync resync -> true;
@@ -99,6 +122,7 @@ final class StrayWatch {
         List<StrayAddress> before = strays;
         try {
             strays = vips.isEmpty() ? List.of() : addresses.of(vips);
+            segment.block(claimed.ips().isEmpty() ? Set.of() : claimed.toBlock(strays, local.list()));
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("cannot list addresses to look for stray VIPs");
             look.within(SegmentMonitor.TELL_AGAIN);

@@ -1,6 +1,6 @@
 /**
  * Tests whether this node can reach a VIP's network segment when its lease does not prove that
- * (docs/adr/0039-changes-in-place-and-segment-reach.md). {@link ReachMonitor} runs a {@link RollCall} on each such interface.
+ * (docs/adr/0012-placement.md). {@link ReachMonitor} runs a {@link RollCall} on each such interface.
  */
 @NullMarked
 package dev.quorumvip.agent.serving.layer2.reach;

@@ -1,9 +1,0 @@
-package dev.quorumvip.agent.cli.doctor;
-
-/** One question to the machine. */
-@FunctionalInterface
-public interface Check {
-
-    /** Asks it. Takes a few seconds at most, and reports a fault of its own as a finding. */
-    CheckOutcome run();
-}

@@ -1,9 +1,0 @@
-/**
- * {@code quorumvip manifest}: generates the files that bring up a control plane's virtual IP before its API server starts.
- * {@link dev.quorumvip.agent.cli.manifest.SetupReader} validates the options with the agent's own rules. The other classes render
- * the files.
- */
-@NullMarked
-package dev.quorumvip.agent.cli.manifest;
-
-import org.jspecify.annotations.NullMarked;

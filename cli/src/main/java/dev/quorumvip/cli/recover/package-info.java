@@ -1,0 +1,5 @@
+/** {@code quorumvip recover}. */
+@NullMarked
+package dev.quorumvip.cli.recover;
+
+import org.jspecify.annotations.NullMarked;

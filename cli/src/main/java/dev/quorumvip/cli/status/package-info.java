@@ -1,0 +1,5 @@
+/** {@code quorumvip status} and {@code quorumvip health}. */
+@NullMarked
+package dev.quorumvip.cli.status;
+
+import org.jspecify.annotations.NullMarked;

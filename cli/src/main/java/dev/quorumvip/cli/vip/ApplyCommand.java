@@ -1,0 +1,232 @@
+package dev.quorumvip.cli.vip;
+
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
+import dev.quorumvip.api.ApplyRequest;
+import dev.quorumvip.api.MemberList;
+import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.api.VipStatus;
+import dev.quorumvip.cli.command.CommandFailedException;
+import dev.quorumvip.cli.command.OutputOption;
+import dev.quorumvip.cli.command.PrintingCommand;
+import dev.quorumvip.cli.connection.ApiPaths;
+import dev.quorumvip.cli.connection.ConnectionOptions;
+import dev.quorumvip.cli.connection.FailureText;
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.VipClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorumvip apply}. */
+@Command(
+        name = "apply",
+        description = "Create or update virtual IPs from files. The command applies either all changes or none. A "
+                + "file can contain the output of 'quorumvip vip list -o yaml', VirtualIP manifests, or a single"
+                + " definition. A single definition takes its name from the file name.")
+public final class ApplyCommand extends PrintingCommand {
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE|DIR",
+            required = true,
+            description =
+                    "A YAML or JSON file, or a directory of such files. Use '-f -' to read standard input. Can be repeated.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--prune",
+            description = "Delete the virtual IPs that the files do not define. A virtual IP is kept if another "
+                    + "program owns it, for example the Kubernetes operator.")
+    private boolean prune;
+
+    @Option(names = "--dry-run", description = "Validate and print the changes, but do not apply them.")
+    private boolean dryRun;
+
+    @Option(names = "--validate", description = "Only check the files. This needs no cluster.")
+    private boolean validate;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Apply the changes even if 'nodes' or 'nodeSelector' leaves no node for a virtual IP that is served now.")
+    private boolean force;
+
+    @Mixin
+    private OutputOption output = new OutputOption();
+
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    /** Whether changes were sent in several requests, so that a failure may leave some of them made. */
+    private boolean partly;
+
+    @Override
+    protected void run() throws AgentCallException {
+        SortedMap<String, VipSpec> wanted = wanted();
+        if (validate) {
+            show(ApplyReport.ofValid(wanted.keySet()));
+            return;
+        }
+        AgentClient client = connection.client();
+        try {
+            show(new VipClient(client).retrying(() -> apply(client, wanted)));
+        } catch (AgentCallException e) {
+            throw new CommandFailedException(
+                    FailureText.of(e) + (partly ? ". Some changes may have been applied. Run this command again" : ""));
+        }
+    }
+
+    private void show(ApplyReport report) {
+        if (output.json()) {
+            print(ApplyReport.json(report));
+        } else {
+            report.lines().forEach(this::print);
+        }
+    }
+
+    /** Compares the files with the current definitions, and changes those that differ. Returns what to print. */
+    private ApplyReport apply(AgentClient client, SortedMap<String, VipSpec> wanted) throws AgentCallException {
+        Map<String, VipStatus> there = new VipClient(client)
+                .current().stream().collect(Collectors.toMap(VipStatus::name, vip -> vip, (a, b) -> a, TreeMap::new));
+        ApplyPlan plan = new ApplyPlan();
+        List<ApplyReport.Vip> results = new ArrayList<>();
+        wanted.forEach((name, spec) -> {
+            VipStatus now = there.get(name);
+            List<String> changes = changes(now, spec);
+            if (changes.isEmpty()) {
+                results.add(ApplyReport.Vip.of(name, "unchanged"));
+            } else {
+                long revision = now == null || now.beingDeleted() ? VipClient.ABSENT : now.revision();
+                plan.add(new ApplyPlan.Change(name, revision, now == null ? null : now.spec(), spec));
+                results.add(
+                        now == null || now.beingDeleted()
+                                ? ApplyReport.Vip.of(name, "created")
+                                : ApplyReport.Vip.changed(name, changes, now.spec(), spec));
+            }
+        });
+        for (VipStatus vip : there.values()) {
+            if (prune && !wanted.containsKey(vip.name()) && vip.spec().owner() == null && !vip.beingDeleted()) {
+                plan.add(new ApplyPlan.Change(vip.name(), vip.revision(), vip.spec(), null));
+                results.add(ApplyReport.Vip.of(vip.name(), "deleted"));
+            }
+        }
+        if (!force) {
+            refuseOutages(client, there.values(), wanted);
+        }
+        List<String> warnings = check(client, plan);
+        if (!dryRun) {
+            warnings = commit(client, plan);
+        }
+        return ApplyReport.of(dryRun, results, warnings);
+    }
+
+    private static void refuseOutages(AgentClient client, Collection<VipStatus> there, Map<String, VipSpec> wanted)
+            throws AgentCallException {
+        List<String> problems = OutageCheck.problems(
+                there, wanted, client.get(ApiPaths.MEMBERS, MemberList.class).members());
+        if (!problems.isEmpty()) {
+            throw new CommandFailedException(
+                    "nothing was changed\n  " + String.join("\n  ", problems) + "\nCorrect the files, or add --force");
+        }
+    }
+
+    /** Lets the agent check all changes before the first is made. Returns its warnings. */
+    private List<String> check(AgentClient client, ApplyPlan plan) throws AgentCallException {
+        List<String> warnings = new ArrayList<>();
+        try {
+            for (ApplyRequest request : plan.requests(true)) {
+                warnings.addAll(send(client, request));
+            }
+        } catch (AgentCallException e) {
+            if (e.unreachable() || e.hasReason(ProblemReason.TIMEOUT)) {
+                // The usual message says that the change may take effect, which a dry run cannot.
+                throw new CommandFailedException(
+                        (partly ? "some changes may have been applied, but" : "nothing was changed, because")
+                                + " the agent at " + client
+                                + " did not finish checking the changes. Try again, perhaps with a longer --timeout");
+            }
+            if (partly || e.hasReason(ProblemReason.PRECONDITION_FAILED)) {
+                throw e;
+            }
+            throw new CommandFailedException(
+                    "nothing was changed\n  " + FailureText.of(e).replace("\n", "\n  "));
+        }
+        return warnings;
+    }
+
+    private List<String> commit(AgentClient client, ApplyPlan plan) throws AgentCallException {
+        List<String> warnings = new ArrayList<>();
+        List<ApplyRequest> requests = plan.requests(false);
+        partly |= requests.size() > 1;
+        for (ApplyRequest request : requests) {
+            warnings.addAll(send(client, request));
+        }
+        return warnings;
+    }
+
+    private static List<String> send(AgentClient client, ApplyRequest request) throws AgentCallException {
+        return Objects.requireNonNullElse(new VipClient(client).apply(request).warnings(), List.of());
+    }
+
+    /** All problems of all files, before anything is done. */
+    private SortedMap<String, VipSpec> wanted() {
+        SortedMap<String, VipSpec> wanted = new TreeMap<>();
+        List<String> problems = new ArrayList<>();
+        for (Path file : files) {
+            try {
+                DefinitionFiles.read(file).forEach((name, definition) -> {
+                    try {
+                        if (wanted.put(name, DefinitionFiles.complete(definition)) != null) {
+                            problems.add(name + " is defined twice");
+                        }
+                    } catch (IllegalArgumentException e) {
+                        String.valueOf(e.getMessage())
+                                .lines()
+                                .forEach(line -> problems.add(file + ": " + name + "." + line));
+                    }
+                });
+            } catch (IOException e) {
+                problems.add(String.valueOf(e.getMessage()));
+            }
+        }
+        if (validate) {
+            Map<String, String> users = new HashMap<>();
+            // Otherwise the agent checks this.
+            wanted.forEach((name, spec) -> {
+                VipName.problemOf("name", name).ifPresent(problem -> problems.add(name + ": " + problem.message()));
+                for (String address : Objects.requireNonNull(spec.addresses())) {
+                    String other = users.put(address.replaceFirst("/.*", ""), name);
+                    if (other != null) {
+                        problems.add(name + ".addresses: " + other + " also has " + address);
+                    }
+                }
+            });
+        }
+        if (problems.isEmpty() && wanted.isEmpty()) {
+            problems.add("the files define no virtual IP. To delete the last virtual IP, use 'quorumvip vip delete'");
+        }
+        if (!problems.isEmpty()) {
+            throw CommandFailedException.usage("nothing was changed\n  " + String.join("\n  ", problems));
+        }
+        return wanted;
+    }
+
+    private static List<String> changes(@Nullable VipStatus now, VipSpec wanted) {
+        return now == null || now.beingDeleted() ? List.of("all") : DefinitionFiles.differences(now.spec(), wanted);
+    }
+}

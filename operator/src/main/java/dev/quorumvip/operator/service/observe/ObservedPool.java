@@ -1,0 +1,16 @@
+package dev.quorumvip.operator.service.observe;
+
+import dev.quorumvip.crd.VirtualIPTemplate;
+import dev.quorumvip.operator.allocation.Pool;
+import java.util.List;
+
+/**
+ * A VirtualIPPool.
+ *
+ * @param problems what is wrong with entries of it, which are left out
+ */
+public record ObservedPool(Pool pool, VirtualIPTemplate template, List<String> problems) {
+    public ObservedPool {
+        problems = List.copyOf(problems);
+    }
+}
