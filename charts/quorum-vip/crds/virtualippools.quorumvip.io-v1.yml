@@ -250,6 +250,16 @@ spec:
                             \ && duration(self) >= duration('1s') && duration(self)\
                             \ <= duration('1h')"
                     type: "object"
+                  antiAffinity:
+                    description: "The name of a group. Virtual IPs of the same group\
+                      \ are kept on different nodes, as far as the eligible nodes\
+                      \ allow. This takes precedence over preferredNodes."
+                    maxLength: 63
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be 1 to 63 lower-case letters, digits and hyphens,\
+                        \ and must not start or end with a hyphen"
+                      rule: "!format.dns1123Label().validate(self).hasValue()"
                   conflictPolicy:
                     default: "Refuse"
                     description: "What happens when another machine already uses one\
@@ -610,6 +620,12 @@ spec:
                             rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                               \ && duration(self) >= duration('10ms') && duration(self)\
                               \ <= duration('1h')"
+                        role:
+                          description: "If true, the check stands for a role that\
+                            \ only one node has, such as a database's primary. While\
+                            \ it passes on several nodes, the virtual IP goes to no\
+                            \ node but its last holder."
+                          type: "boolean"
                         startDelay:
                           default: "0s"
                           description: "The delay before the first run, up to 1h."
@@ -696,6 +712,9 @@ spec:
                         rule: "!has(self.retryInterval) || !self.retryInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                           \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                           \ || duration(self.retryInterval) <= duration(self.interval)"
+                      - fieldPath: ".weight"
+                        message: "a role check cannot have a weight"
+                        rule: "!(has(self.role) && self.role && has(self.weight))"
                     maxItems: 15
                     type: "array"
                     x-kubernetes-list-map-keys:
@@ -709,6 +728,8 @@ spec:
                         \ 48 KiB in total"
                       rule: "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca)\
                         \ ? c.http.tls.ca.size() : 0).sum() <= 49152"
+                    - message: "only one check can stand for a role"
+                      rule: "self.filter(c, has(c.role) && c.role).size() <= 1"
                   ifNoneHealthy:
                     default: "Release"
                     description: "What happens when the health checks fail on every\

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  *     priority 100. A node name is a lower-case DNS subdomain (RFC 1123).
  * @param healthChecks Health checks that each node runs locally. A node may hold the virtual IP only if all checks without a
  *     weight pass. Each check has a name and exactly one of http, tcp, exec, listening (port, protocol, address) or process
- *     (name). The optional fields are interval, retryInterval, timeout, failures, successes, startDelay, weight and nodes.
+ *     (name). The optional fields are interval, retryInterval, timeout, failures, successes, startDelay, weight, nodes and role.
+ *     With role: true, the check should pass on one node only. While it passes on several, the virtual IP goes to no node but
+ *     its last holder.
  * @param ifNoneHealthy What to do when the health checks fail on every node.
  * @param conflictPolicy What to do when another machine already has one of the addresses.
  * @param failoverProfile The failover profile that the virtual IP requires. A node with a different lease timing rejects the
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param connections What happens to open TCP connections when the virtual IP moves. Responses omit the default, reset.
  * @param ownerKind Whether the Kubernetes operator made the virtual IP for a Service, or from a user's VirtualIP. Nodes that do
  *     not hold a Service's virtual IP may still translate its traffic to Pods. Requires owner.
+ * @param antiAffinity The name of a group, a DNS label. Virtual IPs of the same group are kept on different nodes, as far as
+ *     the eligible nodes allow.
  */
 @JsonInclude(Include.NON_NULL)
 public record VipSpec(
@@ -85,7 +89,8 @@ public record VipSpec(
         String advertise,
 
         @Nullable @Schema(values = {"reset", "keep"}) String connections,
-        @Nullable @Schema(values = {"service", "virtualip"}) String ownerKind) {
+        @Nullable @Schema(values = {"service", "virtualip"}) String ownerKind,
+        @Nullable @Schema(example = "dns") String antiAffinity) {
     /** The priority of a node that {@code priorities} does not name. */
     public static final int DEFAULT_PRIORITY = 100;
 
@@ -129,6 +134,7 @@ public record VipSpec(
         private @Nullable String advertise;
         private @Nullable String connections;
         private @Nullable String ownerKind;
+        private @Nullable String antiAffinity;
 
         private Builder() {}
 
@@ -252,6 +258,11 @@ public record VipSpec(
             return this;
         }
 
+        public Builder antiAffinity(@Nullable String value) {
+            antiAffinity = value;
+            return this;
+        }
+
         public VipSpec build() {
             return new VipSpec(
                     address,
@@ -277,7 +288,8 @@ public record VipSpec(
                     nodes,
                     advertise,
                     connections,
-                    ownerKind);
+                    ownerKind,
+                    antiAffinity);
         }
     }
 }

@@ -197,6 +197,7 @@ class AgentCommandsTest {
                         null,
                         null,
                         null,
+                        null,
                         null));
     }
 

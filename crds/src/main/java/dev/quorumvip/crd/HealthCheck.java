@@ -31,14 +31,15 @@ import org.jspecify.annotations.Nullable;
                 + ") || duration(self.retryInterval) <= duration(self.interval)",
         message = "must not be longer than interval",
         fieldPath = ".retryInterval")
+@ValidationRule(
+        value = "!(has(self.role) && self.role && has(self.weight))",
+        message = "a role check cannot have a weight",
+        fieldPath = ".weight")
 public record HealthCheck(
         @JsonPropertyDescription("The name of the check. Must be a DNS label that is unique within the virtual IP.")
         @Required
         @Size(max = 63)
-        @ValidationRule(
-                value = "!format.dns1123Label().validate(self).hasValue()",
-                message =
-                        "must be 1 to 63 lower-case letters, digits and hyphens, and must not start or end with a hyphen")
+        @ValidationRule(value = SpecRules.DNS_LABEL, message = SpecRules.DNS_LABEL_SAYS)
         String name,
 
         @JsonPropertyDescription("A check that passes if an HTTP request returns the expected response.") @Nullable
@@ -119,7 +120,13 @@ public record HealthCheck(
         @ValidationRule(
                 value = Rules.FROM + "10ms" + Rules.TO + "1h" + Rules.END,
                 message = "must be a duration from 10ms to 1h, such as 500ms, 2s or 1m")
-        String retryInterval) {
+        String retryInterval,
+
+        @JsonPropertyDescription(
+                "If true, the check stands for a role that only one node has, such as a database's primary. While it"
+                        + " passes on several nodes, the virtual IP goes to no node but its last holder.")
+        @Nullable
+        Boolean role) {
     /** What is left out, or null, is the default. */
     public HealthCheck {
         interval = interval == null ? "1s" : interval;
@@ -151,6 +158,7 @@ public record HealthCheck(
                 successThreshold,
                 startDelay,
                 weight,
+                null,
                 null,
                 null,
                 null);

@@ -33,5 +33,12 @@ final class SpecRules {
             "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca) ? c.http.tls.ca.size() : 0).sum()"
                     + " <= 49152";
 
+    static final String DNS_LABEL = "!format.dns1123Label().validate(self).hasValue()";
+    static final String DNS_LABEL_SAYS =
+            "must be 1 to 63 lower-case letters, digits and hyphens, and must not start or end with a hyphen";
+
+    static final String ONE_ROLE = "self.filter(c, has(c.role) && c.role).size() <= 1";
+    static final String ONE_ROLE_SAYS = "only one check can stand for a role";
+
     private SpecRules() {}
 }

@@ -99,6 +99,7 @@ public record VirtualIPSpec(
         @ValidationRule(
                 value = SpecRules.CERTIFICATES,
                 message = "the certificates in all 'ca' fields must be at most 48 KiB in total")
+        @ValidationRule(value = SpecRules.ONE_ROLE, message = SpecRules.ONE_ROLE_SAYS)
         List<HealthCheck> healthChecks,
 
         @JsonPropertyDescription(
@@ -177,7 +178,15 @@ public record VirtualIPSpec(
                 "What happens to open TCP connections when the virtual IP moves. Reset: the connections are reset at"
                         + " both ends. Keep: the connections are left to time out. Default: Reset.")
         @Nullable
-        Connections connections) {
+        Connections connections,
+
+        @JsonPropertyDescription(
+                "The name of a group. Virtual IPs of the same group are kept on different nodes, as far as the eligible"
+                        + " nodes allow. This takes precedence over preferredNodes.")
+        @Size(max = 63)
+        @ValidationRule(value = SpecRules.DNS_LABEL, message = SpecRules.DNS_LABEL_SAYS)
+        @Nullable
+        String antiAffinity) {
     /** What is left out, or null, is the default. */
     public VirtualIPSpec {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);

@@ -47,6 +47,7 @@ public record VirtualIPTemplate(
         @ValidationRule(
                 value = SpecRules.CERTIFICATES,
                 message = "the certificates in all 'ca' fields must be at most 48 KiB in total")
+        @ValidationRule(value = SpecRules.ONE_ROLE, message = SpecRules.ONE_ROLE_SAYS)
         List<HealthCheck> healthChecks,
 
         NoneHealthyPolicy ifNoneHealthy,
@@ -58,7 +59,8 @@ public record VirtualIPTemplate(
         String lockDelay,
         @Nullable String gateway,
         @Nullable Advertise advertise,
-        @Nullable Connections connections) {
+        @Nullable Connections connections,
+        @Nullable String antiAffinity) {
     /** Copies the fields that a template and a spec have in common. */
     private static final JsonMapper JSON = new JsonMapper();
 

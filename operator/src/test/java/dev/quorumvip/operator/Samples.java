@@ -138,6 +138,7 @@ public final class Samples {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -18,6 +18,12 @@ import picocli.CommandLine.TypeConversionException;
  * @param json the check as it appears in a VIP definition
  */
 record CheckOption(Map<String, Object> json) {
+    CheckOption asRole() {
+        Map<String, Object> check = new LinkedHashMap<>(json);
+        check.put("role", true);
+        return new CheckOption(check);
+    }
+
     /** Parses the option. The agent validates the values. */
     static final class Converter implements ITypeConverter<CheckOption> {
         private static final Set<String> SCHEMES = Set.of("http", "https", "tcp");

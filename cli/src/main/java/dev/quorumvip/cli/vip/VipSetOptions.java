@@ -7,6 +7,7 @@ import dev.quorumvip.api.PreemptionSpec;
 import dev.quorumvip.api.VipSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -53,6 +54,12 @@ final class VipSetOptions {
     private @Nullable String preempt;
 
     @Option(
+            names = "--anti-affinity",
+            paramLabel = "GROUP",
+            description = "Keep the virtual IPs of this group on different nodes, as far as the nodes allow.")
+    private @Nullable String antiAffinity;
+
+    @Option(
             names = "--check",
             paramLabel = "NAME=URL",
             converter = CheckOption.Converter.class,
@@ -61,6 +68,14 @@ final class VipSetOptions {
                     + "primary=http://127.0.0.1:8008/primary. Can be repeated. For more check settings, use "
                     + "--file.")
     private @Nullable List<CheckOption> checks;
+
+    @Option(
+            names = "--role-check",
+            paramLabel = "NAME=URL",
+            converter = CheckOption.Converter.class,
+            description = "Like --check, for a role that only one node has, such as a database's primary. While "
+                    + "several nodes pass, the virtual IP goes to no node but its last holder.")
+    private @Nullable CheckOption roleCheck;
 
     @Option(
             names = "--if-none-healthy",
@@ -177,10 +192,8 @@ final class VipSetOptions {
                 .nodeSelector(nodeSelector)
                 .priorities(priorities)
                 .preemption(preemption())
-                .healthChecks(
-                        checks == null
-                                ? null
-                                : checks.stream().<Object>map(CheckOption::json).toList())
+                .antiAffinity(antiAffinity)
+                .healthChecks(healthChecks())
                 .ifNoneHealthy(ifNoneHealthy)
                 .announcement(announcement())
                 .conflictPolicy(conflictPolicy)
@@ -194,6 +207,15 @@ final class VipSetOptions {
                 .advertise(advertise)
                 .connections(connections)
                 .build();
+    }
+
+    private @Nullable List<Object> healthChecks() {
+        List<Object> all = Stream.concat(
+                        Stream.ofNullable(roleCheck).map(CheckOption::asRole),
+                        Stream.ofNullable(checks).flatMap(List::stream))
+                .<Object>map(CheckOption::json)
+                .toList();
+        return all.isEmpty() ? null : all;
     }
 
     private @Nullable PreemptionSpec preemption() {

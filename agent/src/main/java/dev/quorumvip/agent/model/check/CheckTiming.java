@@ -16,6 +16,7 @@ import java.util.Optional;
  *     hold the VIP then
  * @param nodes the names of the only nodes on which the check counts; empty for all
  * @param retryInterval the time from a failed run to the next, until the check fails; if empty, the interval applies
+ * @param role whether the check stands for a role that only one node should have, such as a database's primary
  */
 public record CheckTiming(
         Duration interval,
@@ -25,7 +26,8 @@ public record CheckTiming(
         Duration startDelay,
         int weight,
         List<String> nodes,
-        Optional<Duration> retryInterval) {
+        Optional<Duration> retryInterval,
+        boolean role) {
 
     public static final CheckTiming DEFAULT =
             new CheckTiming(Duration.ofSeconds(1), Duration.ofMillis(500), 3, 2, Duration.ZERO);
@@ -49,7 +51,16 @@ public record CheckTiming(
             int successThreshold,
             Duration startDelay,
             int weight) {
-        this(interval, timeout, failureThreshold, successThreshold, startDelay, weight, List.of(), Optional.empty());
+        this(
+                interval,
+                timeout,
+                failureThreshold,
+                successThreshold,
+                startDelay,
+                weight,
+                List.of(),
+                Optional.empty(),
+                false);
     }
 
     /** The timing of a check that must pass. */

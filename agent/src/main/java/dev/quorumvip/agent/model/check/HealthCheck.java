@@ -19,6 +19,11 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, List
         return timing().weight();
     }
 
+    /** Whether the check should pass on only one node. */
+    default boolean isRole() {
+        return timing().role();
+    }
+
     default CheckKind kind() {
         return switch (this) {
             case HttpCheck http -> CheckKind.HTTP;

@@ -99,6 +99,7 @@ public final class DefinitionReader {
         draft.nodeSelector = fields.labels("nodeSelector", MOST_LABELS);
         draft.priorities = priorities();
         draft.preemption = preemption();
+        draft.antiAffinity = antiAffinity();
         draft.healthChecks = healthChecks(draft.addresses);
         draft.ifNoneHealthy =
                 fields.word("ifNoneHealthy", NoneHealthyPolicy.class).orElse(draft.ifNoneHealthy);
@@ -204,6 +205,13 @@ public final class DefinitionReader {
         return byName;
     }
 
+    private Optional<String> antiAffinity() {
+        Optional<String> group = fields.token("antiAffinity");
+        group.flatMap(text -> VipName.problemOf("antiAffinity", text))
+                .ifPresent(problem -> fields.problem("antiAffinity", problem.reason(), problem.message()));
+        return group;
+    }
+
     private enum PreemptionMode {
         NEVER,
         ALWAYS,
@@ -247,14 +255,15 @@ public final class DefinitionReader {
         List<HealthCheck> checks = HealthCheckReader.read(given, "healthChecks", wrong);
         wrong.forEach(problem -> fields.problem(problem.field(), ProblemReason.INVALID_VALUE, problem.message()));
         checks.stream()
-                .filter(check ->
-                        check.weight() != 0 && addresses.stream().anyMatch(address -> check.asks(address.ip())))
+                .filter(check -> check.weight() != 0 || check.isRole())
+                .filter(check -> addresses.stream().anyMatch(address -> check.asks(address.ip())))
                 .forEach(check -> fields.problem(
                         "healthChecks",
                         ProblemReason.INVALID_VALUE,
-                        "the check '" + check.name()
-                                + "' cannot have a weight. It connects to the virtual IP itself, so it runs only on"
-                                + " the holder. Remove the weight"));
+                        "the check '" + check.name() + "' cannot "
+                                + (check.isRole() ? "stand for a role" : "have a weight")
+                                + ". It connects to the virtual IP itself, so it runs only on the holder. "
+                                + (check.isRole() ? "Check a local address instead" : "Remove the weight")));
         return checks;
     }
 

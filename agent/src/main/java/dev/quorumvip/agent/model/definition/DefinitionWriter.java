@@ -39,6 +39,7 @@ public final class DefinitionWriter {
                 .nodeSelector(new TreeMap<>(definition.nodeSelector()))
                 .priorities(new TreeMap<>(definition.priorities()))
                 .preemption(preemption(definition.preemption()))
+                .antiAffinity(definition.antiAffinity().orElse(null))
                 .healthChecks(healthChecks(definition.healthChecks()))
                 .ifNoneHealthy(word(definition.ifNoneHealthy()))
                 .announcement(announcement(definition.announcement()))

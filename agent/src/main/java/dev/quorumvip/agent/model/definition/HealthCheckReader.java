@@ -61,6 +61,7 @@ final class HealthCheckReader {
             "successes",
             "startDelay",
             "weight",
+            "role",
             "nodes");
     private static final Set<String> HTTP = DefinitionReader.ordered(
             "port", "scheme", "host", "path", "method", "headers", "hostHeader", "statuses", "body", "tls");
@@ -130,6 +131,10 @@ final class HealthCheckReader {
             readCheck(fields).ifPresent(check -> {
                 String earlier = named.putIfAbsent(check.name(), at);
                 fields.check(earlier == null, "name", "the name is already used by " + earlier);
+                fields.check(
+                        !check.isRole() || checks.stream().noneMatch(HealthCheck::isRole),
+                        "role",
+                        "a virtual IP can have only one role check");
                 checks.add(check);
             });
         }
@@ -141,6 +146,16 @@ final class HealthCheckReader {
         name.flatMap(text -> VipName.problemOf("name", text))
                 .ifPresent(problem -> fields.problem("name", problem.reason(), problem.message()));
         CheckTiming timing = readTiming(fields);
+        if (timing.role()) {
+            fields.check(
+                    timing.weight() == 0,
+                    "weight",
+                    "a role check cannot have a weight, because only the node with the role may hold the virtual IP");
+            fields.check(
+                    timing.nodes().isEmpty(),
+                    "nodes",
+                    "a role check runs on every node that may hold the virtual IP. Set the virtual IP's 'nodes' instead");
+        }
         String known = name.orElse("");
         Optional<HealthCheck> http = fields.object("http", HTTP).map(given -> readHttp(given, known, timing));
         Optional<HealthCheck> tcp =
@@ -203,7 +218,8 @@ final class HealthCheckReader {
                 millis(fields, "startDelay", Duration.ZERO, longest).orElse(usual.startDelay()),
                 fields.integer("weight", -1_000, 0).orElse(usual.weight()),
                 fields.nodeNames("nodes"),
-                retry);
+                retry,
+                fields.flag("role").orElse(false));
     }
 
     private static void checkWithin(Duration interval, ObjectFields fields, String name, Duration given) {

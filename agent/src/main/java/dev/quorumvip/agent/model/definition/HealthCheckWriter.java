@@ -53,6 +53,9 @@ final class HealthCheckWriter {
             // Omitted if unused, as in stored logs.
             node.put("weight", timing.weight());
         }
+        if (timing.role()) {
+            node.put("role", true);
+        }
         if (!timing.nodes().isEmpty()) {
             timing.nodes().forEach(node.putArray("nodes")::add);
         }

@@ -40,6 +40,7 @@ import java.util.function.Consumer;
  * @param nodes the names of the only nodes that may hold the VIP; empty for any node
  * @param advertise how traffic is directed to the holder
  * @param connections what happens to open TCP connections when the VIP moves
+ * @param antiAffinity the name of a group whose VIPs are kept on different nodes
  */
 public record VipDefinition(
         List<VipAddress> addresses,
@@ -61,7 +62,8 @@ public record VipDefinition(
         Egress egress,
         List<String> nodes,
         Advertise advertise,
-        Connections connections) {
+        Connections connections,
+        Optional<String> antiAffinity) {
     /** The priority of a node that is not listed. */
     public static final int DEFAULT_PRIORITY = VipSpec.DEFAULT_PRIORITY;
 
@@ -92,6 +94,10 @@ public record VipDefinition(
      */
     public List<LaterField> laterFields() {
         List<LaterField> later = new ArrayList<>();
+        roleCheck()
+                .ifPresent(check -> later.add(
+                        new LaterField("healthChecks[" + healthChecks.indexOf(check) + "].role", FeatureLevel.SIXTH)));
+        antiAffinity.ifPresent(group -> later.add(new LaterField("antiAffinity", FeatureLevel.SIXTH)));
         return List.copyOf(later);
     }
 
@@ -185,6 +191,11 @@ public record VipDefinition(
                 .toList();
     }
 
+    /** The check that should pass on only one node. */
+    public Optional<HealthCheck> roleCheck() {
+        return healthChecks.stream().filter(HealthCheck::isRole).findFirst();
+    }
+
     /** The checks that only change a node's priority when they fail there. */
     public List<HealthCheck> weighted() {
         return healthChecks.stream().filter(check -> check.weight() != 0).toList();
@@ -273,6 +284,7 @@ public record VipDefinition(
         List<String> nodes = List.of();
         Advertise advertise = Advertise.LAYER2;
         Connections connections = Connections.RESET;
+        Optional<String> antiAffinity = Optional.empty();
 
         Draft() {}
 
@@ -297,6 +309,7 @@ public record VipDefinition(
             this.nodes = from.nodes;
             this.advertise = from.advertise;
             this.connections = from.connections;
+            this.antiAffinity = from.antiAffinity;
         }
 
         VipDefinition done() {
@@ -320,7 +333,8 @@ public record VipDefinition(
                     egress,
                     nodes,
                     advertise,
-                    connections);
+                    connections,
+                    antiAffinity);
         }
     }
 

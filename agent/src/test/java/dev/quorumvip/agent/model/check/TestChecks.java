@@ -24,7 +24,15 @@ public final class TestChecks {
     /** The default timing with a retry interval. */
     public static CheckTiming retryingAfter(Duration retry) {
         return new CheckTiming(
-                Duration.ofSeconds(1), Duration.ofMillis(500), 3, 2, Duration.ZERO, 0, List.of(), Optional.of(retry));
+                Duration.ofSeconds(1),
+                Duration.ofMillis(500),
+                3,
+                2,
+                Duration.ZERO,
+                0,
+                List.of(),
+                Optional.of(retry),
+                false);
     }
 
     public static TcpCheck tcp(String name, CheckTiming timing) {

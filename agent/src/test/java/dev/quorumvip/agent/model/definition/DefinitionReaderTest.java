@@ -91,7 +91,8 @@ class DefinitionReaderTest {
                                 List.of(Network.parse("10.0.0.0/8"))),
                         List.of(),
                         VipDefinition.Advertise.LAYER2,
-                        VipDefinition.Connections.RESET));
+                        VipDefinition.Connections.RESET,
+                        Optional.empty()));
     }
 
     @Test
