@@ -158,7 +158,7 @@ class HealthCheckJsonTest {
                         ".name: the name must be 1 to 63 lower-case letters, digits or hyphens, and must begin and end with a letter or digit"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'intervall':'1s'}",
-                        ".intervall: unknown field 'intervall'; valid fields are name, http, tcp, exec, listening, process, interval, retryInterval, timeout, failures, successes, startDelay, weight, nodes"),
+                        ".intervall: unknown field 'intervall'; valid fields are name, http, tcp, exec, listening, process, interval, retryInterval, timeout, failures, successes, startDelay, weight, role, nodes"),
                 arguments("{'name':'x','tcp':8080}", ".tcp: 'tcp' must be an object with port, host"),
                 arguments("{'name':'x','listening':{}}", ".listening.port: 'port' is missing"),
                 arguments(
