@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Mutual TLS between holders of the cluster secret. Each derives the same key pair from it, and trusts only a peer that
  * proves in the handshake that it has this private key.
  *
- * <p>While the secret is being changed, an agent has two. The client lists the ids of its secrets as the server name
+ * <p>While the secret is being changed, an agent has several. The client lists the ids of its secrets as the server name
  * (SNI). The server shows the key of one that it has too, and the client then shows the same.
  *
  * <p>Safe for use by several threads.
@@ -31,21 +32,27 @@ import org.jspecify.annotations.Nullable;
 public final class SecretIdentity {
     private static final String DOMAIN = ".quorumvip";
 
-    private final byte[] own;
-    private List<byte[]> secrets;
+    private final List<byte[]> secrets;
     private @Nullable Keys keys;
 
-    private record Keys(SSLContext context, SNIHostName name) {}
+    private record Keys(List<SecretKeyPair> pairs, SSLContext context, SNIHostName name) {}
 
     public SecretIdentity(byte[] secret) {
-        this.own = secret.clone();
-        this.secrets = List.of(own);
+        this(List.of(secret));
     }
 
-    /** New connections also accept this secret, instead of an earlier second one. */
-    public synchronized void accept(byte[] second) {
-        secrets = List.of(own, second.clone());
-        keys = null;
+    /** @param secrets a server prefers the earlier ones */
+    public SecretIdentity(List<byte[]> secrets) {
+        this.secrets = secrets.stream().map(byte[]::clone).toList();
+    }
+
+    /** Whether the peer of this session has proved that it has one of the secrets. */
+    public boolean trusts(SSLSession session) {
+        try {
+            return pairOf(keys().pairs(), session.getPeerCertificates()[0]).isPresent();
+        } catch (SSLPeerUnverifiedException e) {
+            return false;
+        }
     }
 
     public SSLEngine clientEngine() {
@@ -71,6 +78,7 @@ public final class SecretIdentity {
         if (keys == null) {
             List<SecretKeyPair> pairs = secrets.stream().map(SecretKeyPair::of).toList();
             keys = new Keys(
+                    pairs,
                     TlsIdentity.context(new Shown(pairs), new Trusted(pairs)),
                     new SNIHostName(pairs.stream().map(SecretKeyPair::id).collect(Collectors.joining(".")) + DOMAIN));
         }

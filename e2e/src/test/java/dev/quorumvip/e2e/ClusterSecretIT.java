@@ -7,6 +7,8 @@ import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.FrameTap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** With a secret and no certificates, Raft's connections are TLS. */
@@ -53,16 +56,41 @@ class ClusterSecretIT extends SharedClusterFixture {
         }
     }
 
-    /** The node hears nobody. */
     @Test
-    void anAgentWithAnotherSecretGetsNothingThroughAndBothSidesSayWhy() throws Exception {
+    void theOldSecretEndsOnceAllMembersHaveTheNewOne() throws Exception {
         Node leader = awaitLeader("a node leads", any -> true);
         Node odd = allBut(leader, holder()).getFirst();
         StartOptions usual = cluster.optionsAlone(odd).foundedBy(nodes());
-        Path other = Files.writeString(cluster.directory().resolve("other.secret"), "the secret of another cluster");
-        cluster.agent(odd).kill();
-        cluster.start(odd, usual.withSecret(other));
+        Path shared = cluster.directory().resolve("cluster.secret");
+        Path old = Files.copy(shared, cluster.directory().resolve("old.secret"));
+        Path next = Files.writeString(cluster.directory().resolve("next.secret"), "the next secret of the cluster");
 
+        // One agent gets the new secret while it is down, and restarts again before the others have it.
+        for (int start = 0; start < 2; start++) {
+            cluster.agent(odd).kill();
+            cluster.start(odd, usual.withSecret(next));
+            awaitAllReady();
+        }
+        new Advice(cluster).awaitFinding(leader, FindingCode.SECRET_ROTATION);
+        String lacking = allBut(odd).stream().map(Node::toString).sorted().collect(Collectors.joining(", "));
+        awaitTrue(
+                "the finding names the others", () -> field(leader, "findings").contains("missing on " + lacking));
+        awaitAccepted(odd, "PUT", "/v1/vips/" + NAME, DEFINITION);
+
+        Instant replaced = Instant.now();
+        Node holder = holder();
+        Files.writeString(shared, Files.readString(next));
+        for (Node node : nodes()) {
+            awaitTrue(node + " has ended the old secret", () -> logOf(node).contains("no other secret is accepted"));
+        }
+        awaitAccepted(odd, "DELETE", "/v1/vips/" + NAME, "");
+        awaitTrue("the finding has gone", () -> !field(leader, "findings").contains("secret"));
+        assertUninterrupted(holder, replaced);
+
+        // A machine that has only the old secret hears nobody.
+        cluster.agent(odd).kill();
+        Files.delete(cluster.dataDir(odd).resolve("secrets"));
+        cluster.start(odd, usual.withSecret(old));
         awaitTrue(leader + " says why", () -> warnsOfSecret(leader, odd));
         awaitTrue(odd + " says why", () -> warnsOfSecret(odd, leader));
         new Advice(cluster).awaitFinding(leader, FindingCode.CLUSTER_PORT);
@@ -74,7 +102,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         cluster.agent(odd).kill();
         cluster.start(odd, usual);
         awaitAllReady();
-        awaitTrue("the warning has gone", () -> !warnsOfSecret(leader, odd));
+        awaitTrue("the warnings have gone", () -> !field(leader, "findings").contains("secret"));
     }
 
     /** A leader that holds a VIP hands leadership over. */
@@ -112,13 +140,22 @@ class ClusterSecretIT extends SharedClusterFixture {
     }
 
     private boolean warnsOfSecret(Node node, Node peer) {
+        return field(node, "warnings").contains(peer.address() + " has another cluster secret");
+    }
+
+    private String field(Node node, String name) {
         return rest(node)
                 .tryGet("/v1/status")
-                .filter(status -> status.json()
-                        .path("warnings")
-                        .toString()
-                        .contains(peer.address() + " has another cluster secret"))
-                .isPresent();
+                .map(status -> status.json().path(name).toString())
+                .orElse("");
+    }
+
+    private String logOf(Node node) {
+        try {
+            return Files.readString(cluster.log(node));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private boolean answersPlaintext(Node node) throws Exception {

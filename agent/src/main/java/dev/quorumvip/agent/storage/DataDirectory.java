@@ -269,6 +269,16 @@ public final class DataDirectory implements AutoCloseable {
         return definitions;
     }
 
+    /** Reads the cluster secrets. They stay when a new node starts in the directory. Call only once. */
+    public DurableRecord<StoredSecrets> secrets() {
+        return RecordSet.secrets(path);
+    }
+
+    /** The cluster secrets in the directory at {@code path}. Does not open the directory. */
+    public static Optional<StoredSecrets> secrets(Path path) {
+        return RecordSet.secrets(path).value();
+    }
+
     /** Reads the state that was last passed to the hooks. Call only once. */
     public HookMemory hookMemory() {
         return new HookRecord(RecordSet.hooks(path));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the records of the node that used a data directory before, in a separate directory, so that users can look at
- * them. Those of bound addresses, recoveries, rollbacks and hooks stay in place, because the next node needs them. So do the
+ * them. Those of bound addresses, recoveries, rollbacks, secrets and hooks stay in place, because the next node needs them. So do the
  * VIP definitions that were saved for users.
  */
 final class FormerNode {
@@ -36,6 +36,7 @@ final class FormerNode {
             RecordSet.BOUND,
             RecordSet.RECOVERY,
             RecordSet.ROLLBACK,
+            RecordSet.SECRETS,
             RecordSet.HOOKS);
 
     private FormerNode() {}

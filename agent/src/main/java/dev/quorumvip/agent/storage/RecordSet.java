@@ -29,6 +29,7 @@ record RecordSet(
     static final String SUCCESSION = "succession";
     static final String RECOVERY = "recovery";
     static final String ROLLBACK = "rollback";
+    static final String SECRETS = "secrets";
     static final String HOOKS = "hook-calls";
     private static final String DEFINITIONS = "definitions";
 
@@ -68,6 +69,10 @@ record RecordSet(
 
     static DurableRecord<RecoveryRecord> recovery(Path directory) {
         return DurableRecord.open(directory, RECOVERY, 1, RecoveryRecord.class);
+    }
+
+    static DurableRecord<StoredSecrets> secrets(Path directory) {
+        return DurableRecord.open(directory, SECRETS, 1, StoredSecrets.class);
     }
 
     static DurableRecord<SavedDefinitions> definitions(Path directory) {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -69,9 +70,15 @@ public final class LiveConfig {
         List<String> differences = differences(started, loaded);
         return differences.stream()
                 .filter(name -> !RELOADABLE.contains(name) && !name.equals(FOUNDING_VIPS))
+                .filter(name -> !name.equals("clusterSecret") || !isWatched(loaded.clusterSecret()))
                 .filter(name -> !name.equals("timing") || !differences.contains("failoverProfile"))
                 .map(LiveConfig::key)
                 .toList();
+    }
+
+    /** Whether the secret is in the file that the agent watches. */
+    private boolean isWatched(Optional<ClusterSecret> secret) {
+        return started.clusterSecret().map(ClusterSecret::readAgain).equals(secret);
     }
 
     /** Whether {@code vips:} has changed in the file, which has no effect on an existing cluster. */

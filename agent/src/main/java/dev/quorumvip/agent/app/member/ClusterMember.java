@@ -322,6 +322,17 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         copies = listener;
     }
 
+    /** The other members; empty unless this node has a valid lease and knows the cluster's state. */
+    public Optional<List<Member>> otherMembers() {
+        ClusterState state = states.newest().state();
+        return session().confirmedAt(parts.loop().now())
+                        && state.member(parts.self()).isPresent()
+                ? Optional.of(state.members().values().stream()
+                        .filter(member -> !member.id().equals(parts.self()))
+                        .toList())
+                : Optional.empty();
+    }
+
     private void copied(Consensus.Applied copy) {
         copies.accept(copy);
         holder.learn();

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.HttpAccess;
 import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.Assembly;
+import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
@@ -26,9 +26,10 @@ import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.net.CertificateWatch;
 import dev.quorumvip.agent.net.SocketConnector;
-import dev.quorumvip.agent.net.datagram.DatagramKeys;
 import dev.quorumvip.agent.net.datagram.DatagramMetrics;
 import dev.quorumvip.agent.net.datagram.Opener;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
@@ -91,9 +92,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -137,6 +140,8 @@ public final class Agent implements AutoCloseable {
 
     /** Receives events from other threads. Empty before the node has resumed, and after it has stopped. */
     private volatile Optional<Assembly> running = Optional.empty();
+
+    private volatile Optional<SecretRotation> rotation = Optional.empty();
 
     /** @param exit exits the process after a fatal error */
     public Agent(LiveConfig live, IntConsumer exit) {
@@ -196,11 +201,14 @@ public final class Agent implements AutoCloseable {
             VoterTable voterTable = new VoterTable(
                     data.voterPromises().value().orElse(VoterPromises.NONE).toPromisedRecord(), clock.nanos());
             SwitchedConsensus consensus = resources.add(new SwitchedConsensus());
-            DatagramKeys keys = keys();
+            Keyring keyring = new Keyring(
+                    data.secrets(),
+                    config.clusterSecret(),
+                    data.membership().value().isPresent());
             UdpDatagramPort datagrams = resources.add(new UdpDatagramPort(
                     address,
-                    new Sealer(keys, self, data.boot(), random),
-                    new Opener(keys, member -> home(consensus, member)),
+                    new Sealer(keyring.datagrams().own(), self, data.boot(), random),
+                    new Opener(keyring.datagrams(), member -> home(consensus, member)),
                     this::received,
                     new DatagramMetrics(metrics),
                     // No lease depends on this clock, and it needs no call through JNA.
@@ -208,11 +216,10 @@ public final class Agent implements AutoCloseable {
                     e -> faults.fault("the cluster port failed", e),
                     threads));
             ClusterPort port = new ClusterPort(
-                    config.clusterSecret().map(ClusterSecret::bytes),
+                    keyring.raft(),
                     tls,
                     data.raftDirectory(),
                     problem -> Catalogue.describe(problem).sentence());
-            watchSecret(datagrams, port);
             resources.add(new StaticPodWatch(data.path(), findings)).start();
             // Ports are opened first: a second agent on this machine fails here, before it could remove the first one's
             // VIPs.
@@ -274,6 +281,7 @@ public final class Agent implements AutoCloseable {
             owner.start();
             events.start(assembly::observe);
             await(begun);
+            watchSecret(keyring, datagrams, assembly, data);
             reloader.complete(new ConfigReloader(live, assembly.parts(), programs, health, plane, assembly::member));
         } catch (IOException e) {
             throw new AgentStartException(String.valueOf(e.getMessage()), e);
@@ -372,26 +380,28 @@ public final class Agent implements AutoCloseable {
         return threads;
     }
 
-    private DatagramKeys keys() {
-        return config.clusterSecret()
-                .map(ClusterSecret::bytes)
-                .map(DatagramKeys::of)
-                .orElseGet(DatagramKeys::insecure);
+    private void received(Opened opened, InetSocketAddress source, long receivedNanos) {
+        ClusterAddress from = new ClusterAddress(source.getAddress(), source.getPort());
+        if (opened.message() instanceof Message.Rotation message) {
+            rotation.ifPresent(it -> it.received(opened.sender(), opened.boot(), from, message));
+        } else {
+            running.ifPresent(assembly -> assembly.received(opened.sender(), from, opened.message()));
+        }
     }
 
-    private void received(Opened opened, InetSocketAddress from, long receivedNanos) {
-        running.ifPresent(assembly -> assembly.received(
-                opened.sender(), new ClusterAddress(from.getAddress(), from.getPort()), opened.message()));
-    }
-
-    private void watchSecret(UdpDatagramPort datagrams, ClusterPort port) {
-        Consumer<ClusterSecret> accept = second -> {
-            datagrams.accept(DatagramKeys.of(second.bytes()));
-            port.accept(second.bytes());
-        };
-        config.clusterSecret()
-                .ifPresent(
-                        secret -> resources.add(new SecretWatch(secret, accept)).start());
+    private void watchSecret(Keyring keyring, UdpDatagramPort datagrams, Assembly assembly, DataDirectory data) {
+        Supplier<Optional<List<Member>>> others = () -> assembly.parts()
+                .loop()
+                .ask(() -> assembly.member().flatMap(ClusterMember::otherMembers))
+                .exceptionally(busy -> Optional.empty())
+                .completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS)
+                .join();
+        SecretRotation changes = new SecretRotation(keyring, datagrams, others, findings, random);
+        rotation = Optional.of(changes);
+        BooleanSupplier member = () -> data.membership().value().isPresent();
+        resources
+                .add(new SecretWatch(config.clusterSecret(), keyring, changes, member))
+                .start();
     }
 
     private MemberSettings memberSettings() {

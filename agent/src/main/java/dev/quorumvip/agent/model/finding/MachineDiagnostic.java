@@ -76,6 +76,9 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record OtherSecret(InetAddress peer) implements MachineDiagnostic {}
 
+    /** @param lacking the members that have not confirmed this agent's new secret */
+    record FormerSecretAccepted(List<String> lacking) implements MachineDiagnostic {}
+
     /** @param certificates whether this agent uses certificate files instead of keys derived from the secret */
     record HandshakeFailed(InetAddress peer, boolean certificates, String error) implements MachineDiagnostic {}
 

@@ -612,6 +612,17 @@ public sealed interface Message {
     /** The answer to {@link AskState}. */
     record StateReply(PeerState state) implements Message {}
 
+    /** A message during a change of the cluster secret. It names the sender's newest secret, without revealing it. */
+    sealed interface Rotation extends Message {
+        long secretId();
+
+        /** Asks a member which secret it has. */
+        record Ask(long nonce, long secretId) implements Rotation {}
+
+        /** The answer to {@link Ask}, with its nonce. */
+        record Answer(long nonce, long secretId) implements Rotation {}
+    }
+
     /** A Paxos ballot: ordered by number, then by proposer. */
     record Ballot(long number, NodeId proposer) implements Comparable<Ballot> {
         @Override

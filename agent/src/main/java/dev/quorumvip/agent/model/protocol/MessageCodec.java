@@ -170,6 +170,8 @@ public final class MessageCodec {
             case Recovery.HistoryReply m ->
                 out.uuid(m.clusterId()).node(m.about()).optional(m.seen(), out::generation);
             case Recovery.RolledBack m -> out.uuid(m.clusterId());
+            case Message.Rotation.Ask m -> out.i64(m.nonce()).i64(m.secretId());
+            case Message.Rotation.Answer m -> out.i64(m.nonce()).i64(m.secretId());
             case Message.AskState m -> out.uuid(m.clusterId());
             case Message.StateReply m -> out.code(WireCodes.PEER_STATE, m.state());
         }
@@ -288,6 +290,8 @@ public final class MessageCodec {
                 new Recovery.HistoryReply(
                         in.uuid("cluster id"), in.node("node"), in.optional("generation", in::generation));
             case ROLLED_BACK -> new Recovery.RolledBack(in.uuid("cluster id"));
+            case ASK_SECRET -> new Message.Rotation.Ask(in.i64("nonce"), in.i64("secret id"));
+            case SECRET_REPLY -> new Message.Rotation.Answer(in.i64("nonce"), in.i64("secret id"));
             case ASK_STATE -> new Message.AskState(in.uuid("cluster id"));
             case STATE_REPLY -> new Message.StateReply(in.code(WireCodes.PEER_STATE));
             case REPLACED_NOTED -> new Recovery.Noted(in.uuid("cluster id"), in.uuid("successor"));

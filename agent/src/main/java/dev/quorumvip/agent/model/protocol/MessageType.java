@@ -51,7 +51,9 @@ public enum MessageType {
     HISTORY_REPLY(53, Message.Recovery.HistoryReply.class),
     ROLLED_BACK(54, Message.Recovery.RolledBack.class),
     ASK_STATE(56, Message.AskState.class),
-    STATE_REPLY(57, Message.StateReply.class);
+    STATE_REPLY(57, Message.StateReply.class),
+    ASK_SECRET(60, Message.Rotation.Ask.class),
+    SECRET_REPLY(61, Message.Rotation.Answer.class);
 
     private static final MessageType[] ALL = values();
 

@@ -24,11 +24,16 @@ public final class DatagramKeys {
     private static final byte[] INSECURE_SALT = ascii("quorum-vip datagram 1 insecure");
 
     private final SecretKey pseudoRandomKey;
+    private final long id;
 
     private DatagramKeys(byte[] secret, byte[] salt) {
         this.pseudoRandomKey = derive(
                 "Generic",
                 HKDFParameterSpec.ofExtract().addIKM(secret).addSalt(salt).extractOnly());
+        this.id = ByteBuffer.wrap(
+                        derive("Generic", HKDFParameterSpec.expandOnly(pseudoRandomKey, ascii("id"), Long.BYTES))
+                                .getEncoded())
+                .getLong();
     }
 
     /**
@@ -51,6 +56,21 @@ public final class DatagramKeys {
      */
     public static DatagramKeys insecure() {
         return new DatagramKeys(new byte[0], INSECURE_SALT);
+    }
+
+    /** Names the secret to other agents. No key can be computed from it. */
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof DatagramKeys keys && pseudoRandomKey.equals(keys.pseudoRandomKey));
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(id);
     }
 
     /** The key with which {@code sender} seals its datagrams in this boot. */

@@ -12,11 +12,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -33,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A datagram that is not authentic changes nothing.
  *   <li>While a member is heard at the address that the log has for it, its datagrams from other addresses are refused.
  *       Otherwise a machine with a copy of its data directory could replace it, by a newer boot.
- *   <li>After {@link #accept}, datagrams that are sealed with a second secret are accepted, too. They are answered with
- *       the same secret ({@link #heardWith}), so that agents can be restarted with another secret one after the other.
+ *   <li>A datagram may be sealed with any of the secrets in {@link PeerKeys}.
  * </ul>
  *
  * <p>Senders are remembered in memory only. So after a restart, old datagrams of a sender can be replayed until it is
@@ -74,9 +70,7 @@ public final class Opener {
         }
     }
 
-    private final DatagramKeys keys;
-    private final List<DatagramKeys> accepted = new CopyOnWriteArrayList<>();
-    private final Map<InetAddress, DatagramKeys> heardWith = new ConcurrentHashMap<>();
+    private final PeerKeys keys;
     private final Function<NodeId, Optional<InetAddress>> homes;
     private final Cipher cipher = DatagramHeader.newCipher();
 
@@ -84,24 +78,14 @@ public final class Opener {
     private final SequencedMap<NodeId, Sender> senders = new LinkedHashMap<>();
 
     /** @param homes the address of a member in this node's replica of the log; called on the receiving thread */
-    public Opener(DatagramKeys keys, Function<NodeId, Optional<InetAddress>> homes) {
+    public Opener(PeerKeys keys, Function<NodeId, Optional<InetAddress>> homes) {
         this.keys = keys;
         this.homes = homes;
     }
 
-    /**
-     * From now on also accepts this secret. Earlier ones stay valid, because an agent may have started with one of them. Any
-     * thread may call it.
-     */
-    void accept(DatagramKeys another) {
-        accepted.add(another);
-    }
-
-    /**
-     * The secret of the last datagram from this address; the first secret if there was none. Any thread may call it.
-     */
-    DatagramKeys heardWith(InetAddress from) {
-        return accepted.isEmpty() ? keys : heardWith.getOrDefault(from, keys);
+    /** Any thread may call it. */
+    PeerKeys keys() {
+        return keys;
     }
 
     /** Opens a datagram. It may have any content and come from anywhere. */
@@ -149,18 +133,21 @@ public final class Opener {
         if (sender != null && header.boot() < sender.boot()) {
             return openOldBoot(header, sender, datagram);
         }
+        List<DatagramKeys> accepted = keys.accepted();
         if (sender == null || header.boot() > sender.boot()) {
-            sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
+            DatagramKeys own = accepted.getFirst();
+            sender = new Sender(header.boot(), own, own.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
         }
         if (!sender.window().isNew(header.counter())) {
             return new Dropped(DropReason.REPLAYED, "sender " + id + ", counter " + header.counter());
         }
-        byte[] plain = decrypt(header, sender.key(), datagram);
-        // The newest secret first, and last the one that this agent started with.
-        int more = accepted.size();
-        for (int i = more; plain == null && more > 0 && i >= 0; i--) {
-            sender = sender.with(id, i == 0 ? keys : accepted.get(i - 1));
-            plain = decrypt(header, sender.key(), datagram);
+        DatagramKeys last = sender.keys();
+        byte[] plain = accepted.contains(last) ? decrypt(header, sender.key(), datagram) : null;
+        for (DatagramKeys other : accepted) {
+            if (plain == null && !other.equals(last)) {
+                sender = sender.with(id, other);
+                plain = decrypt(header, sender.key(), datagram);
+            }
         }
         if (plain == null) {
             return new Dropped(DropReason.BAD_SEAL, "claims to be from node " + id);
@@ -170,18 +157,18 @@ public final class Opener {
         if (senders.size() > MAX_SENDERS) {
             senders.pollFirstEntry();
         }
-        if (more > 0) {
-            heardWith.put(from, sender.keys());
-        }
+        keys.shown(from, id, header.boot(), sender.keys());
         return decode(header, plain);
     }
 
     private Opening openOldBoot(DatagramHeader header, Sender newest, byte[] datagram) {
-        byte[] plain = decrypt(header, newest.keys().of(header.sender(), header.boot()), datagram);
-        if (plain != null
-                && decode(header, plain) instanceof Opened opened
-                && opened.message() instanceof Message.Recovery.History) {
-            return opened;
+        for (DatagramKeys secret : keys.accepted()) {
+            byte[] plain = decrypt(header, secret.of(header.sender(), header.boot()), datagram);
+            if (plain != null
+                    && decode(header, plain) instanceof Opened opened
+                    && opened.message() instanceof Message.Recovery.History) {
+                return opened;
+            }
         }
         return new Dropped(
                 DropReason.OLD_BOOT,

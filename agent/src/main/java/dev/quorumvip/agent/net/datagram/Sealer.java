@@ -6,6 +6,8 @@ import dev.quorumvip.agent.model.protocol.MessageCodec;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -15,7 +17,7 @@ public final class Sealer {
     private final NodeId sender;
     private final long boot;
     private final DatagramKeys keys;
-    private final SecretKey own;
+    private final Map<DatagramKeys, SecretKey> derived = new WeakHashMap<>();
     private final Cipher cipher;
     private long counter;
 
@@ -32,7 +34,6 @@ public final class Sealer {
         this.boot = boot;
         this.counter = random.nextLong(Long.MAX_VALUE / 2);
         this.keys = keys;
-        this.own = keys.of(sender, boot);
         this.cipher = DatagramHeader.newCipher();
     }
 
@@ -59,8 +60,8 @@ public final class Sealer {
     /** Seals a message for a recipient with another secret. */
     byte[] seal(Message message, DatagramKeys with) {
         byte[] plain = MessageCodec.encode(message);
-        SecretKey key = with == keys ? own : with.of(sender, boot);
         synchronized (cipher) {
+            SecretKey key = derived.computeIfAbsent(with, secret -> secret.of(sender, boot));
             // Counts before the number is used. If sealing fails, the number is skipped, and so never used twice.
             DatagramHeader header = new DatagramHeader(sender, boot, ++counter);
             byte[] clear = header.toBytes();

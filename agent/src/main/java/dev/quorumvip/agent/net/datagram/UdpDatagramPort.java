@@ -154,11 +154,6 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         return problems;
     }
 
-    /** Also accepts datagrams sealed with this secret, and uses it to reply to their senders. */
-    public void accept(DatagramKeys another) {
-        opener.accept(another);
-    }
-
     /**
      * Sends {@code message} once, without blocking. The caller is not notified of a loss. If the kernel rejects the datagram, the
      * failure is only counted and logged.
@@ -168,7 +163,9 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
      */
     @Override
     public void send(ClusterAddress to, Message message) {
-        transmit(to, MessageType.of(message), sealer.seal(message, opener.heardWith(to.ip())));
+        for (DatagramKeys keys : opener.keys().forPeer(to.ip())) {
+            transmit(to, MessageType.of(message), sealer.seal(message, keys));
+        }
     }
 
     /** Seals the message once per secret. Each address gets one copy: a second would be a replay. */
@@ -176,16 +173,19 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     public void sendToAll(Collection<ClusterAddress> recipients, Message message) {
         Map<DatagramKeys, byte[]> sealed = new HashMap<>();
         for (ClusterAddress to : new LinkedHashSet<>(recipients)) {
-            byte[] datagram = sealed.computeIfAbsent(opener.heardWith(to.ip()), keys -> sealer.seal(message, keys));
-            transmit(to, MessageType.of(message), datagram);
+            for (DatagramKeys keys : opener.keys().forPeer(to.ip())) {
+                transmit(to, MessageType.of(message), sealed.computeIfAbsent(keys, with -> sealer.seal(message, with)));
+            }
         }
     }
 
     @Override
     public void sendUnsolicited(ClusterAddress to, Message message) {
-        byte[] datagram = sealer.seal(message, opener.heardWith(to.ip()));
         try (DatagramChannel channel = DatagramChannel.open()) {
-            channel.bind(new InetSocketAddress(bind.ip(), 0)).send(ByteBuffer.wrap(datagram), to.toSocketAddress());
+            channel.bind(new InetSocketAddress(bind.ip(), 0));
+            for (DatagramKeys keys : opener.keys().forPeer(to.ip())) {
+                channel.send(ByteBuffer.wrap(sealer.seal(message, keys)), to.toSocketAddress());
+            }
             counters.sent(MessageType.of(message));
         } catch (IOException | UnsupportedAddressTypeException e) {
             counters.sendFailed(MessageType.of(message));
@@ -293,6 +293,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
      */
     private void otherSecret(InetSocketAddress from, int length, long now) {
         problems.report(from.getAddress(), new MachineDiagnostic.OtherSecret(from.getAddress()));
+        opener.keys().refusedBy(from.getAddress());
         Open sockets = open;
         if (sockets != null && length > DatagramHeader.MIN_DATAGRAM_BYTES && now - nextNoticeNanos >= 0) {
             nextNoticeNanos = now + NOTICE_EACH.toNanos();

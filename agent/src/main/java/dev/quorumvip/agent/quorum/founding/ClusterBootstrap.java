@@ -173,7 +173,7 @@ public final class ClusterBootstrap {
             return;
         }
         switch (message) {
-            case Message.Recovery _, Message.AskState _, Message.StateReply _ -> {}
+            case Message.Recovery _, Message.Rotation _, Message.AskState _, Message.StateReply _ -> {}
             case Message.JoinReply reply -> answered(reply);
             case Message.Founding step -> founding(sender, from, step);
             case Message.Beacon beacon ->

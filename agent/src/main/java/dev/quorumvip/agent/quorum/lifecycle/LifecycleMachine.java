@@ -306,7 +306,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             case Message.Founding early -> {}
             case Message.Recovery.RolledBack(UUID clusterId)
             when clusterId.equals(known.clusterId()) -> rollbackRecovery.reported(from);
-            case Message.Recovery _, Message.AskState _, Message.StateReply _ -> {}
+            case Message.Recovery _, Message.Rotation _, Message.AskState _, Message.StateReply _ -> {}
         }
     }
 

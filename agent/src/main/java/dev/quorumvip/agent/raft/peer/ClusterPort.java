@@ -2,7 +2,7 @@ package dev.quorumvip.agent.raft.peer;
 
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
-import dev.quorumvip.tls.SecretIdentity;
+import dev.quorumvip.agent.raft.transport.SecretKeys;
 import dev.quorumvip.tls.TlsIdentity;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,25 +17,18 @@ import java.util.function.Function;
 public final class ClusterPort {
 
     private final Path raftDirectory;
-
-    private final Optional<SecretIdentity> secretKeys;
     private final PortSecurity security;
 
     /** @param wording describes refused connections in log lines and errors */
     public ClusterPort(
-            Optional<byte[]> secret,
+            SecretKeys secrets,
             Optional<TlsIdentity> certificates,
             Path raftDirectory,
             Function<Diagnostic, String> wording) {
-
         this.raftDirectory = raftDirectory;
-
-        this.secretKeys = secret.filter(_ -> certificates.isEmpty()).map(SecretIdentity::new);
-
         this.security = certificates
                 .map(PortSecurity::of)
-                .or(() -> secretKeys.map(PortSecurity::of))
-                .orElseGet(PortSecurity::none)
+                .orElseGet(() -> PortSecurity.of(secrets))
                 .describedBy(wording);
     }
 
@@ -45,11 +38,6 @@ public final class ClusterPort {
 
     Path raftDirectory() {
         return raftDirectory;
-    }
-
-    /** Accepts a second secret. */
-    public void accept(byte[] second) {
-        secretKeys.ifPresent(keys -> keys.accept(second));
     }
 
     /** Which machines are refused. */

@@ -218,10 +218,10 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
         }
 
         private void choose(ChannelHandlerContext context, boolean tls) {
-            if (tls != security.hasTls()) {
+            if (!security.accepts(tls)) {
                 refuse(security.mismatch(peer.getAddress()));
             } else {
-                security.tls(false).ifPresent(context.pipeline()::addFirst);
+                security.server(channel, tls).ifPresent(context.pipeline()::addFirst);
             }
         }
 

@@ -92,6 +92,10 @@ final class Netty {
     /** Closes the socket at once. TLS and HTTP/2 would first wait until the peer has read their last frames. */
     static void abort(Channel channel) {
         LOOP.execute(() -> {
+            if (!channel.isRegistered()) {
+                channel.unsafe().closeForcibly();
+                return;
+            }
             ChannelHandlerContext first = channel.pipeline().firstContext();
             var unused = first == null ? channel.close() : first.close();
         });

@@ -225,7 +225,7 @@ public final class PeerClient implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
-            SslHandler tls = security.tls(true).orElse(null);
+            SslHandler tls = security.client(socket, address.getAddress()).orElse(null);
             if (tls != null) {
                 socket.pipeline().addLast(tls);
                 var unused = tls.handshakeFuture().addListener(done -> {

@@ -4,7 +4,6 @@ import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.PeerProblems;
 import dev.quorumvip.log.RootCause;
-import dev.quorumvip.tls.SecretIdentity;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
 import java.net.InetAddress;
@@ -18,8 +17,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
-import org.jspecify.annotations.Nullable;
 
 /** Which connections an agent makes and accepts on the cluster port. Safe for use by several threads. */
 public final class PortSecurity {
@@ -32,51 +31,39 @@ public final class PortSecurity {
             new LinkedBlockingQueue<>(),
             task -> Netty.daemon("raft-tls").newThread(task));
 
-    /** Creates the engine of a client (true) or of a server (false). */
-    private final @Nullable Function<Boolean, SSLEngine> engines;
-
-    /** Whether the keys are from certificate files, and not from the secret. */
-    private final boolean certificates;
-
+    private final PortKeys keys;
     private final Function<Diagnostic, String> wording;
     private final PeerProblems problems = new PeerProblems(System::nanoTime);
 
-    private PortSecurity(@Nullable Function<Boolean, SSLEngine> engines, boolean certificates) {
-        this(engines, certificates, Diagnostic::toString);
-    }
-
-    private PortSecurity(
-            @Nullable Function<Boolean, SSLEngine> engines,
-            boolean certificates,
-            Function<Diagnostic, String> wording) {
+    private PortSecurity(PortKeys keys, Function<Diagnostic, String> wording) {
+        this.keys = keys;
         this.wording = wording;
-        this.engines = engines;
-        this.certificates = certificates;
     }
 
     /** Plaintext only. */
     public static PortSecurity none() {
-        return new PortSecurity(null, false);
+        return of(new SecretKeys(peer -> true));
     }
 
     /** TLS only, between holders of an agent's certificate. */
     public static PortSecurity of(TlsIdentity identity) {
         SSLContext context = identity.context(identity.trusting(TlsRole.AGENT));
-        return new PortSecurity(client -> context.createSSLEngine(), true);
+        return new PortSecurity(new PortKeys.Certificates(context), Diagnostic::toString);
     }
 
-    /** TLS only, between holders of the cluster secret. */
-    public static PortSecurity of(SecretIdentity identity) {
-        return new PortSecurity(client -> client ? identity.clientEngine() : identity.serverEngine(), false);
+    /** TLS between holders of a cluster secret. */
+    public static PortSecurity of(SecretKeys keys) {
+        return new PortSecurity(keys, Diagnostic::toString);
     }
 
     /** Returns a copy that describes refused connections with {@code sentences}. */
     public PortSecurity describedBy(Function<Diagnostic, String> sentences) {
-        return new PortSecurity(engines, certificates, sentences);
+        return new PortSecurity(keys, sentences);
     }
 
-    public boolean hasTls() {
-        return engines != null;
+    /** Whether clients with TLS, or those without it, are served. */
+    boolean accepts(boolean tls) {
+        return keys.accepts(tls);
     }
 
     /** The peers with which no connection could be agreed on lately. */
@@ -84,12 +71,17 @@ public final class PortSecurity {
         return problems;
     }
 
-    /** A new handler for one connection; empty without keys. */
-    Optional<SslHandler> tls(boolean client) {
-        if (engines == null) {
-            return Optional.empty();
-        }
-        SSLEngine engine = engines.apply(client);
+    /** The handler for a new connection to {@code peer}; empty for plaintext. */
+    Optional<SslHandler> client(Channel channel, InetAddress peer) {
+        return keys.client(channel, peer).map(engine -> handler(engine, true));
+    }
+
+    /** The handler for an accepted connection, whose client has begun with or without TLS; empty for plaintext. */
+    Optional<SslHandler> server(Channel channel, boolean tls) {
+        return keys.server(channel, tls).map(engine -> handler(engine, false));
+    }
+
+    private static SslHandler handler(SSLEngine engine, boolean client) {
         engine.setUseClientMode(client);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {TlsIdentity.PROTOCOL});
@@ -98,7 +90,7 @@ public final class PortSecurity {
         engine.setSSLParameters(parameters);
         SslHandler handler = new SslHandler(engine, HANDSHAKES);
         handler.setHandshakeTimeoutMillis(Netty.HANDSHAKE.toMillis());
-        return Optional.of(handler);
+        return handler;
     }
 
     /** If one side has rejected the other's keys, records that for the status and returns the reason. */
@@ -108,12 +100,13 @@ public final class PortSecurity {
                 .findFirst()
                 .map(cause -> report(
                         peer,
-                        new MachineDiagnostic.HandshakeFailed(peer, certificates, String.valueOf(cause.getMessage()))));
+                        new MachineDiagnostic.HandshakeFailed(
+                                peer, keys instanceof PortKeys.Certificates, String.valueOf(cause.getMessage()))));
     }
 
     /** Records for the status that only one side speaks TLS, and returns the reason. */
     String mismatch(InetAddress peer) {
-        return report(peer, new MachineDiagnostic.TlsMismatch(peer, hasTls()));
+        return report(peer, new MachineDiagnostic.TlsMismatch(peer, accepts(true)));
     }
 
     private String report(InetAddress peer, Diagnostic problem) {

@@ -62,6 +62,7 @@ public enum FindingCode {
     RESTART_NEEDED(Severity.WARNING),
     FOUNDING_VIPS_CHANGED(Severity.WARNING),
     NO_CLUSTER_SECRET(Severity.WARNING),
+    SECRET_ROTATION(Severity.WARNING),
     REST_OPEN(Severity.WARNING),
     ANY_PROGRAM_ALLOWED(Severity.WARNING);
 

@@ -125,6 +125,15 @@ final class MachineSection {
                         "the agent at " + peer.getHostAddress()
                                 + " has another cluster secret, so its messages are ignored",
                         "configure the same secret on all agents with cluster-secret-file");
+            case MachineDiagnostic.FormerSecretAccepted(var lacking) ->
+                lacking.isEmpty()
+                        ? FindingCode.SECRET_ROTATION.of(
+                                "the cluster secret is being changed, and the former one is still accepted",
+                                "wait a few seconds. The change needs a quorum and a writable data directory")
+                        : FindingCode.SECRET_ROTATION.of(
+                                "the former cluster secret is still accepted, because the new one is missing on "
+                                        + Names.listed(lacking),
+                                "put the same secret into cluster-secret-file on all members. Start or remove those that are down, and upgrade those that run 0.5.0");
             case MachineDiagnostic.HandshakeFailed(var peer, var certificates, var error) ->
                 noRaft(
                         peer,

@@ -157,6 +157,8 @@ public final class RandomMessages {
                         node(),
                         Optional.of(new DiskGeneration(anyLong(), anyLong())).filter(any -> random.nextBoolean()));
             case ROLLED_BACK -> new Message.Recovery.RolledBack(uuid());
+            case ASK_SECRET -> new Message.Rotation.Ask(random.nextLong(), random.nextLong());
+            case SECRET_REPLY -> new Message.Rotation.Answer(random.nextLong(), random.nextLong());
             case ASK_STATE -> new Message.AskState(uuid());
             case STATE_REPLY ->
                 new Message.StateReply(WireCodes.PEER_STATE

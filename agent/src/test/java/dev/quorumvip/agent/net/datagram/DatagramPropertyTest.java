@@ -48,7 +48,7 @@ class DatagramPropertyTest {
     }
 
     private static boolean opens(byte[] datagram) {
-        Opener opener = new Opener(Datagrams.KEYS, node -> Optional.empty());
+        Opener opener = new Opener(new PeerKeys(List.of(Datagrams.KEYS)), node -> Optional.empty());
         return opener.open(datagram, InetAddress.getLoopbackAddress(), 0) instanceof Opening.Opened;
     }
 }

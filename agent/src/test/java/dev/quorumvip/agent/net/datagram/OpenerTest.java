@@ -43,7 +43,7 @@ class OpenerTest {
     private final Map<NodeId, InetAddress> homes = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private final Sealer sealer = new Sealer(KEYS, NODE, 3, FROM_ONE);
-    private final Opener opener = new Opener(KEYS, node -> Optional.ofNullable(homes.get(node)));
+    private final Opener opener = new Opener(new PeerKeys(List.of(KEYS)), node -> Optional.ofNullable(homes.get(node)));
 
     @Test
     void opensWhatAMemberSealed() {
@@ -76,34 +76,36 @@ class OpenerTest {
         assertThat(DatagramHeader.MAX_DATAGRAM_BYTES + HEADERS).isLessThanOrEqualTo(1_280);
     }
 
-    /** So agents can be restarted with another secret one after the other. */
     @Test
-    void acceptsASecondSecretAndAnswersWithIt() {
+    void acceptsEachSecretOfARotationUntilItEnds() {
         Sealer restarted = new Sealer(OTHER_KEYS, NODE, 4, FROM_ONE);
         assertDropped(open(restarted.seal(message(1))), DropReason.BAD_SEAL);
-        assertThat(opener.heardWith(HOME)).isSameAs(KEYS);
 
-        opener.accept(OTHER_KEYS);
+        opener.keys().use(List.of(OTHER_KEYS, KEYS));
 
         assertOpened(open(sealer.seal(message(2))), message(2));
-        assertThat(opener.heardWith(HOME)).isSameAs(KEYS);
+        assertThat(opener.keys().forPeer(HOME)).containsExactly(KEYS);
         byte[] datagram = restarted.seal(message(3));
         assertOpened(open(datagram), message(3));
         assertDropped(open(datagram), DropReason.REPLAYED);
-        assertThat(opener.heardWith(HOME)).isSameAs(OTHER_KEYS);
-        Opener peer = new Opener(OTHER_KEYS, node -> Optional.empty());
-        assertOpened(open(peer, sealer.seal(message(4), opener.heardWith(HOME))), message(4));
-        assertDropped(
-                open(new Sealer(DatagramKeys.insecure(), NODE, 5, FROM_ONE).seal(message(5))), DropReason.BAD_SEAL);
+        assertOpened(open(restarted.seal(message(4), KEYS)), message(4));
+        assertThat(opener.keys().forPeer(HOME)).as("after a late datagram").containsExactly(OTHER_KEYS);
+        assertDropped(open(restarted.seal(message(5), DatagramKeys.insecure())), DropReason.BAD_SEAL);
+
+        opener.keys().use(List.of(OTHER_KEYS));
+
+        assertDropped(open(restarted.seal(message(6), KEYS)), DropReason.BAD_SEAL);
+        assertOpened(open(restarted.seal(message(7))), message(7));
     }
 
     @Test
-    void stillAcceptsTheSecondSecretAfterAThird() {
-        opener.accept(OTHER_KEYS);
-        opener.accept(DatagramKeys.of(new byte[DatagramKeys.MIN_SECRET_BYTES]));
+    void usesEverySecretForAPeerWhoseSecretIsUnknown() {
+        assertThat(new PeerKeys(List.of(OTHER_KEYS, KEYS)).forPeer(HOME)).containsExactly(OTHER_KEYS, KEYS);
 
-        assertOpened(open(new Sealer(OTHER_KEYS, NODE, 4, FROM_ONE).seal(message(1))), message(1));
-        assertThat(opener.heardWith(HOME)).isSameAs(OTHER_KEYS);
+        opener.keys().use(List.of(OTHER_KEYS, KEYS));
+        assertThat(opener.keys().forPeer(HOME)).containsExactly(KEYS);
+        opener.keys().refusedBy(HOME);
+        assertThat(opener.keys().forPeer(HOME)).containsExactly(OTHER_KEYS, KEYS);
     }
 
     @Test
@@ -118,7 +120,9 @@ class OpenerTest {
         assertDropped(
                 open(new Sealer(DatagramKeys.insecure(), NODE, 3, FROM_ONE).seal(message(1))), DropReason.BAD_SEAL);
         assertDropped(
-                open(new Opener(DatagramKeys.insecure(), node -> Optional.empty()), sealer.seal(message(1))),
+                open(
+                        new Opener(new PeerKeys(List.of(DatagramKeys.insecure())), node -> Optional.empty()),
+                        sealer.seal(message(1))),
                 DropReason.BAD_SEAL);
     }
 
@@ -126,7 +130,9 @@ class OpenerTest {
     void agentsWithoutASecretUnderstandEachOther() {
         byte[] datagram = new Sealer(DatagramKeys.insecure(), NODE, 1, FROM_ONE).seal(message(1));
 
-        assertOpened(open(new Opener(DatagramKeys.insecure(), node -> Optional.empty()), datagram), message(1));
+        assertOpened(
+                open(new Opener(new PeerKeys(List.of(DatagramKeys.insecure())), node -> Optional.empty()), datagram),
+                message(1));
     }
 
     @Test

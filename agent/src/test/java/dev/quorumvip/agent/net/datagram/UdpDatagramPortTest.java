@@ -21,8 +21,11 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
 /** Two ports with different loopback addresses. The machine has all of 127.0.0.0/8. */
 @Timeout(120)
 class UdpDatagramPortTest {
+    private final Map<NodeId, PeerKeys> secrets = new HashMap<>();
     private static final NodeId NEAR = new NodeId(1);
     private static final NodeId FAR = new NodeId(2);
 
@@ -147,7 +151,7 @@ class UdpDatagramPortTest {
         Seen otherSeen = new Seen();
         UdpDatagramPort other = port(otherAddress, new NodeId(3), OTHER_KEYS, otherSeen, otherSeen);
         other.start();
-        near.accept(OTHER_KEYS);
+        Objects.requireNonNull(secrets.get(NEAR)).use(List.of(OTHER_KEYS, KEYS));
         other.send(nearAddress, message(1));
         take(nearSeen.arrived);
 
@@ -233,7 +237,7 @@ class UdpDatagramPortTest {
         UdpDatagramPort port = new UdpDatagramPort(
                 address,
                 new Sealer(KEYS, new NodeId(3), 1, FROM_ONE),
-                new Opener(KEYS, member -> Optional.empty()),
+                new Opener(new PeerKeys(List.of(KEYS)), member -> Optional.empty()),
                 (opened, from, nanos) -> {
                     arrived.add(opened.message());
                     throw broken;
@@ -383,7 +387,7 @@ class UdpDatagramPortTest {
         UdpDatagramPort port = new UdpDatagramPort(
                 bind,
                 new Sealer(keys, node, 1, FROM_ONE),
-                new Opener(keys, member -> Optional.empty()),
+                new Opener(secrets.compute(node, (_, _) -> new PeerKeys(List.of(keys))), member -> Optional.empty()),
                 listener,
                 seen,
                 System::nanoTime,

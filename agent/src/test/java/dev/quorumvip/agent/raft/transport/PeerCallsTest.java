@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.testkit.Ports;
-import dev.quorumvip.tls.SecretIdentity;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -230,7 +229,7 @@ class PeerCallsTest {
         server.close();
         try (ServerSocket stopped = new ServerSocket(address.getPort(), 50, address.getAddress());
                 PeerClient secured =
-                        new PeerClient(address, PortSecurity.of(new SecretIdentity(bytes(32))), SocketChannel::open)) {
+                        new PeerClient(address, PortSecurity.of(SecretTlsTest.keys(bytes(32))), SocketChannel::open)) {
             FutureTask<byte[]> call = new FutureTask<>(() -> secured.call(ECHO, bytes(1), LONG));
             Thread sender = Thread.ofPlatform().start(call);
             try (Socket hanging = stopped.accept()) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.testkit.Ports;
-import dev.quorumvip.tls.SecretIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.thirdparty.io.grpc.Server;
@@ -44,15 +44,15 @@ class SecretTlsTest {
 
     @Test
     void holdersOfTheSecretCallEachOther() throws IOException {
-        serve(PortSecurity.of(new SecretIdentity(OLD)));
+        serve(PortSecurity.of(keys(OLD)));
 
-        assertThat(call(client(PortSecurity.of(new SecretIdentity(OLD))))).isEqualTo(HELLO);
+        assertThat(call(client(PortSecurity.of(keys(OLD))))).isEqualTo(HELLO);
     }
 
     @Test
     void anotherSecretGetsNoCallThroughAndBothSidesKnowWhy() throws Exception {
-        PortSecurity server = PortSecurity.of(new SecretIdentity(OLD));
-        PortSecurity other = PortSecurity.of(new SecretIdentity(NEW));
+        PortSecurity server = PortSecurity.of(keys(OLD));
+        PortSecurity other = PortSecurity.of(keys(NEW));
         serve(server);
         PeerClient client = client(other);
 
@@ -68,14 +68,12 @@ class SecretTlsTest {
 
     @Test
     void duringAChangeAnAgentSpeaksWithHoldersOfEitherSecret() throws Exception {
-        SecretIdentity both = new SecretIdentity(OLD);
-        both.accept(NEW);
+        SecretKeys both = keys(NEW, OLD);
         for (byte[] secret : new byte[][] {OLD, NEW}) {
             serve(PortSecurity.of(both));
-            assertThat(call(client(PortSecurity.of(new SecretIdentity(secret)))))
-                    .isEqualTo(HELLO);
+            assertThat(call(client(PortSecurity.of(keys(secret))))).isEqualTo(HELLO);
             closeAll();
-            serve(PortSecurity.of(new SecretIdentity(secret)));
+            serve(PortSecurity.of(keys(secret)));
             assertThat(call(client(PortSecurity.of(both)))).isEqualTo(HELLO);
             closeAll();
         }
@@ -83,7 +81,7 @@ class SecretTlsTest {
 
     @Test
     void aClientWithoutTlsIsNeverAnswered() throws IOException {
-        PortSecurity server = PortSecurity.of(new SecretIdentity(OLD));
+        PortSecurity server = PortSecurity.of(keys(OLD));
         serve(server);
 
         assertThatThrownBy(() -> call(client(PortSecurity.none()))).isInstanceOf(IOException.class);
@@ -107,12 +105,70 @@ class SecretTlsTest {
                 .build()
                 .start();
         toClose.push(() -> plain.shutdownNow().awaitTermination());
-        PortSecurity security = PortSecurity.of(new SecretIdentity(OLD));
+        PortSecurity security = PortSecurity.of(keys(OLD));
         PeerClient client = client(security);
 
         assertThatThrownBy(() -> call(client)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> call(client)).as("on the next connection").isInstanceOf(IOException.class);
         assertThat(answered).hasValue(0);
+    }
+
+    @Test
+    void theEndOfASecretEndsOnlyItsConnections() throws IOException {
+        SecretKeys server = keys(NEW, OLD);
+        serve(PortSecurity.of(server));
+        AtomicInteger sockets = new AtomicInteger();
+        PeerClient current = new PeerClient(address, PortSecurity.of(keys(NEW, OLD)), () -> {
+            sockets.incrementAndGet();
+            return SocketChannel.open();
+        });
+        toClose.push(current);
+        PeerClient former = client(PortSecurity.of(keys(OLD)));
+        call(current);
+        call(former);
+
+        server.use(List.of(NEW), false);
+
+        assertThatThrownBy(() -> call(former)).isInstanceOf(IOException.class);
+        assertThat(call(current)).isEqualTo(HELLO);
+        assertThat(sockets).hasValue(1);
+    }
+
+    @Test
+    void aClientLeavesAServerThatHasOnlyTheFormerSecret() throws IOException {
+        serve(PortSecurity.of(keys(OLD)));
+        SecretKeys keys = keys(NEW, OLD);
+        PeerClient client = client(PortSecurity.of(keys));
+        call(client);
+
+        keys.use(List.of(NEW), false);
+
+        assertThatThrownBy(() -> call(client)).isInstanceOf(IOException.class);
+        assertThat(answered).hasValue(1);
+    }
+
+    @Test
+    void plaintextIsServedBesideTlsUntilAllHaveTheFirstSecret() throws IOException {
+        SecretKeys server = new SecretKeys(peer -> true);
+        serve(PortSecurity.of(server));
+        server.use(List.of(NEW), true);
+        PeerClient plain = client(PortSecurity.of(server));
+        PeerClient without = client(PortSecurity.none());
+        PeerClient tls = client(PortSecurity.of(keys(NEW)));
+        for (PeerClient client : List.of(plain, without, tls)) {
+            assertThat(call(client)).isEqualTo(HELLO);
+        }
+
+        server.use(List.of(NEW), false);
+
+        assertThatThrownBy(() -> call(without)).isInstanceOf(IOException.class);
+        assertThat(call(tls)).isEqualTo(HELLO);
+    }
+
+    static SecretKeys keys(byte[]... secrets) {
+        SecretKeys keys = new SecretKeys(peer -> false);
+        keys.use(List.of(secrets), false);
+        return keys;
     }
 
     private void serve(PortSecurity security) throws IOException {

@@ -183,6 +183,8 @@ final class CatalogueSamples {
                         "web", "eth0", Optional.of(ADDRESS.ip()), "eth1", Optional.of(ERROR)),
                 new MachineDiagnostic.ForeignSubnet("192.0.2.0/24", WEB),
                 new MachineDiagnostic.OtherSecret(ADDRESS.ip()),
+                new MachineDiagnostic.FormerSecretAccepted(List.of("n2")),
+                new MachineDiagnostic.FormerSecretAccepted(List.of()),
                 new MachineDiagnostic.HandshakeFailed(ADDRESS.ip(), true, "certificate_unknown"),
                 new MachineDiagnostic.HandshakeFailed(ADDRESS.ip(), false, "certificate_unknown"),
                 new MachineDiagnostic.TlsMismatch(ADDRESS.ip(), true),
