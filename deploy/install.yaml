@@ -2494,7 +2494,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: system-node-critical
-      terminationGracePeriodSeconds: 20
+      terminationGracePeriodSeconds: 45
       nodeSelector:
         kubernetes.io/os: linux
       tolerations:

@@ -59,7 +59,8 @@ agent:
   # How long an agent must be ready before a rolling update continues. The delay lets the new agent warm up, so that it
   # can quickly take over the next node's virtual IPs.
   minReadySeconds: 10
-  terminationGracePeriodSeconds: 20
+  # A stopping agent hands over its virtual IPs, and waits up to 30 seconds for its vote to move.
+  terminationGracePeriodSeconds: 45
   resources:
     requests:
       cpu: 250m

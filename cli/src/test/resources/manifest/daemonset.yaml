@@ -67,7 +67,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       priorityClassName: system-node-critical
-      terminationGracePeriodSeconds: 20
+      terminationGracePeriodSeconds: 45
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:

@@ -55,6 +55,14 @@ class ApiArchitectureTest {
                     "javax.net.ssl..",
                     "org.jspecify..");
 
+    @ArchTest
+    static final ArchRule allocationNeedsNothingButTheContract = classes()
+            .that()
+            .resideInAPackage("dev.quorumvip.allocation")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage("dev.quorumvip.allocation", "dev.quorumvip.api", "java..", "org.jspecify..");
+
     /** Anybody may be somebody: an identity knows nothing of what it is used for. */
     @ArchTest
     static final ArchRule identitiesNeedNothingButTheJdk = classes()

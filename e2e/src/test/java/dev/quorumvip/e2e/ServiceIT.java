@@ -156,7 +156,7 @@ class ServiceIT extends ServiceFixture {
         awaitTrue(
                 "a warning",
                 () -> events("late", "AddressNotShared").stream()
-                        .anyMatch(note -> note.contains("'dns-tcp' already uses port 53/TCP")));
+                        .anyMatch(note -> note.contains("'dns-tcp': they need different ports, but both use 53/TCP")));
         delete("late");
         Node holder = answering();
 

@@ -23,7 +23,7 @@ class OperatorArchitectureTest {
             List.of("service.observe"),
             List.of("vip"),
             List.of("quorum", "members", "events", "secrets", "leadership"),
-            List.of("agents", "allocation"),
+            List.of("agents"),
             List.of("runtime"));
 
     @ArchTest

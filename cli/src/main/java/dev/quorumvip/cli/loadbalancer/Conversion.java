@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param notes what has no counterpart, and what to do about it
  */
-record Conversion(List<Pool> pools, List<String> notes) {}
+record Conversion(List<PoolDraft> pools, List<String> notes) {}

@@ -1,5 +1,6 @@
 package dev.quorumvip.cli.loadbalancer;
 
+import dev.quorumvip.allocation.ServiceAnnotations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,10 @@ final class KubeVip {
     private static final Pattern POOL_KEY = Pattern.compile("(cidr|range)-([a-z0-9]([-a-z0-9]*[a-z0-9])?)");
 
     /** Annotations that the operator reads, or that kube-vip writes for itself. */
-    private static final List<String> UNDERSTOOD = List.of("kube-vip.io/loadbalancerIPs", "kube-vip.io/vipHost");
+    private static final List<String> UNDERSTOOD =
+            List.of(ServiceAnnotations.KUBE_VIP_ADDRESSES, "kube-vip.io/vipHost");
 
-    private final List<Pool> pools = new ArrayList<>();
+    private final List<PoolDraft> pools = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     private KubeVip() {}
@@ -47,21 +49,21 @@ final class KubeVip {
         });
     }
 
-    private Optional<Pool> pool(Resource map, String key, String value) {
+    private Optional<PoolDraft> pool(Resource map, String key, String value) {
         if (value.strip().matches("0\\.0\\.0\\.0/32|::/128")) {
             notes.add(map + ": " + key
                     + ": addresses cannot come from DHCP. Exclude those in use from the DHCP server's range");
             return Optional.empty();
         }
         try {
-            return Optional.of(new Pool(
-                    key, Stream.of(value.split(",")).map(PoolEntry::parse).toList()));
+            return Optional.of(new PoolDraft(
+                    key, Stream.of(value.split(",")).map(PoolDraft::entry).toList()));
         } catch (IllegalArgumentException e) {
             throw map.invalid("data." + key, e);
         }
     }
 
-    private void restrict(Pool pool, String scope, Map<String, String> data) {
+    private void restrict(PoolDraft pool, String scope, Map<String, String> data) {
         // kube-vip uses only the first of these keys that exists.
         String used = Stream.of("cidr-" + scope, "cidr-" + GLOBAL, "range-" + scope)
                 .filter(data::containsKey)
@@ -83,10 +85,10 @@ final class KubeVip {
     }
 
     private void noteAnnotations(Service service) {
-        Resource.textMap(service.resource().json().at("/metadata/annotations")).forEach((name, value) -> {
+        service.annotations().all().forEach((name, value) -> {
             if (name.equals("kube-vip.io/serviceInterface")) {
                 if (pools.stream()
-                        .filter(pool -> service.shown().stream().anyMatch(pool::contains))
+                        .filter(pool -> service.shown().stream().anyMatch(pool.pool()::contains))
                         .noneMatch(pool -> value.equals(pool.template.get("interface")))) {
                     notes.add(
                             "Service " + service + ": " + name + ": set template.interface in the pool of its address");

@@ -1,7 +1,7 @@
 package dev.quorumvip.cli.loadbalancer;
 
 import dev.quorumvip.agent.runtime.files.YamlFile;
-import dev.quorumvip.api.IpText;
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.cli.command.CommandFailedException;
 import dev.quorumvip.cli.loadbalancer.Migration.Verdict;
 import dev.quorumvip.cli.text.TextTable;
@@ -88,7 +88,7 @@ public abstract sealed class LoadBalancerImport implements Callable<Integer> {
         TextTable table = new TextTable().row("SERVICE", "ADDRESSES", "RESULT");
         verdicts.forEach(verdict -> table.row(
                 verdict.service().toString(),
-                verdict.service().shown().stream().map(IpText::of).collect(Collectors.joining(",")),
+                verdict.service().shown().stream().map(Address::toString).collect(Collectors.joining(",")),
                 result(verdict)));
         err.println(table.ifFilled()
                 .orElse("No Service of type LoadBalancer is listed, so no address was checked.")

@@ -29,7 +29,7 @@ final class MetalLb {
     private Conversion convert() {
         List<Resource> originals = inventory.ofKind("IPAddressPool");
         originals.forEach(pool -> priorities.add(priorityOf(pool)));
-        List<Pool> pools = originals.stream().map(this::pool).toList();
+        List<PoolDraft> pools = originals.stream().map(this::pool).toList();
         for (Resource resource : inventory.resources()) {
             if (BGP_KINDS.contains(resource.kind())) {
                 notes.add(resource + ": BGP is configured in a routing daemon on each node, such as BIRD or FRR");
@@ -41,14 +41,14 @@ final class MetalLb {
         return new Conversion(pools, notes);
     }
 
-    private Pool pool(Resource original) {
+    private PoolDraft pool(Resource original) {
         JsonNode spec = original.spec();
-        Pool pool;
+        PoolDraft pool;
         try {
-            pool = new Pool(
+            pool = new PoolDraft(
                     original.name(),
                     Resource.texts(spec.path("addresses")).stream()
-                            .map(PoolEntry::parse)
+                            .map(PoolDraft::entry)
                             .toList());
         } catch (IllegalArgumentException e) {
             throw original.invalid("spec.addresses", e);
@@ -72,7 +72,7 @@ final class MetalLb {
         return pool.spec().at("/serviceAllocation/priority").asInt();
     }
 
-    private void selectNamespaces(Resource original, Pool pool) {
+    private void selectNamespaces(Resource original, PoolDraft pool) {
         Set<String> names = new TreeSet<>(Resource.texts(original.spec().at("/serviceAllocation/namespaces")));
         List<LabelSelector> selectors =
                 LabelSelector.listOf(original.spec().at("/serviceAllocation/namespaceSelectors"));
@@ -95,7 +95,7 @@ final class MetalLb {
         pool.namespaceSelector = labels.orElse(Map.of());
     }
 
-    private void selectServices(Resource original, Pool pool) {
+    private void selectServices(Resource original, PoolDraft pool) {
         LabelSelector.union(LabelSelector.listOf(original.spec().at("/serviceAllocation/serviceSelectors")))
                 .flatMap(LabelSelector::asLabels)
                 .ifPresentOrElse(labels -> pool.serviceSelector = labels, () -> {
@@ -106,7 +106,7 @@ final class MetalLb {
                 });
     }
 
-    private void advertise(Resource original, Pool pool) {
+    private void advertise(Resource original, PoolDraft pool) {
         List<Resource> layer2 = advertisements("L2Advertisement", original);
         if (layer2.isEmpty()) {
             if (advertisements("BGPAdvertisement", original).isEmpty()) {
@@ -148,7 +148,7 @@ final class MetalLb {
                         each -> notes.add(each + ": serviceSelectors: all Services of " + original + " are announced"));
     }
 
-    private static void selectNodes(LabelSelector selector, Pool pool) {
+    private static void selectNodes(LabelSelector selector, PoolDraft pool) {
         if (selector.requirements().isEmpty()) {
             return;
         }

@@ -1,7 +1,10 @@
 package dev.quorumvip.cli.loadbalancer;
 
-import dev.quorumvip.api.IpText;
-import java.net.InetAddress;
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressRange;
+import dev.quorumvip.allocation.AllocationRequest;
+import dev.quorumvip.allocation.Pool;
+import dev.quorumvip.allocation.ServiceAnnotations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,52 +14,44 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Completes the pools so that Services can keep the addresses that they show, and finds those that still cannot. It follows the
- * operator's rules for a Service that it takes over.
- */
+/** Completes the pools so that Services can keep the addresses that they show, and finds those that still cannot. */
 final class Migration {
     /** @param obstacle what to change so that the Service keeps its addresses; empty if it keeps them */
     record Verdict(Service service, Optional<String> obstacle) {}
 
-    private final List<Pool> pools;
+    private final List<PoolDraft> pools;
     private final List<String> notes;
     private final List<Service> services;
-    private final Set<String> nodeAddresses = new HashSet<>();
+    private final Set<Address> nodeAddresses = new HashSet<>();
 
     /** The Services that show each address, oldest first. */
-    private final Map<InetAddress, List<Service>> users = new LinkedHashMap<>();
+    private final Map<Address, List<Service>> users = new LinkedHashMap<>();
 
     Migration(Inventory inventory, Conversion conversion) {
         pools = new ArrayList<>(conversion.pools());
         notes = new ArrayList<>(conversion.notes());
         services = inventory.services();
         for (Resource node : inventory.ofKind("Node")) {
-            node.json()
-                    .at("/status/addresses")
-                    .forEach(each -> nodeAddresses.add(each.path("address").asText()));
+            nodeAddresses.addAll(
+                    Address.allValid(node.json().at("/status/addresses").findValuesAsText("address")));
         }
         for (Service service : services) {
             service.shown()
                     .forEach(ip ->
                             users.computeIfAbsent(ip, _ -> new ArrayList<>()).add(service));
         }
-        keepAddressesOutsideOfPools();
-        users.forEach((ip, sharing) -> {
-            if (IpText.of(ip).matches(".*\\.(0|255)")) {
-                notes.add(IpText.of(ip) + " is not kept if it is the network or broadcast address of a node's subnet");
-            }
-            if (namespacesOf(sharing).size() > 1) {
-                pools.stream().filter(pool -> pool.contains(ip)).forEach(pool -> pool.shareAcrossNamespaces = true);
-            }
-        });
+        addPoolsForShownAddresses();
+        users.keySet().stream()
+                .filter(ip -> ip.toString().matches(".*\\.(0|255)"))
+                .forEach(ip ->
+                        notes.add(ip + " is not kept if it is the network or broadcast address of a node's subnet"));
         pools.stream()
-                .filter(pool -> Math.max(pool.addresses.size(), pool.serviceNamespaces.size()) > Pool.MOST_ENTRIES)
-                .forEach(pool -> notes.add("pool " + pool.name + ": it lists more than " + Pool.MOST_ENTRIES
+                .filter(pool -> Math.max(pool.addresses.size(), pool.serviceNamespaces.size()) > PoolDraft.MOST_ENTRIES)
+                .forEach(pool -> notes.add("pool " + pool.name + ": it lists more than " + PoolDraft.MOST_ENTRIES
                         + " addresses or namespaces, and will be refused. Divide it"));
     }
 
-    List<Pool> pools() {
+    List<PoolDraft> pools() {
         return pools;
     }
 
@@ -65,78 +60,102 @@ final class Migration {
     }
 
     List<Verdict> verdicts() {
+        List<Pool> assigning = assigning();
         return services.stream()
                 .map(service -> new Verdict(
                         service,
                         service.shown().stream()
-                                .flatMap(ip -> obstacle(service, ip).stream())
+                                .flatMap(ip -> obstacle(service, ip, assigning).stream())
                                 .findFirst()))
                 .toList();
     }
 
-    /** Adds pools for the shown addresses that no pool allows. They assign nothing automatically. */
-    private void keepAddressesOutsideOfPools() {
-        record Group(List<String> namespaces, Map<String, Object> template) {}
-        Map<Group, List<PoolEntry>> groups = new LinkedHashMap<>();
+    private List<Pool> assigning() {
+        return Pool.assigning(pools.stream().map(PoolDraft::pool).toList());
+    }
+
+    /**
+     * Adds pools for the shown addresses that no pool allows, or that namespaces share. Each admits only the namespaces that use
+     * its addresses today, so that no other can join them. They assign nothing automatically.
+     */
+    private void addPoolsForShownAddresses() {
+        record Group(List<String> namespaces, Optional<PoolDraft> origin) {}
+        List<Pool> assigning = assigning();
+        Map<Pool, PoolDraft> drafts = new LinkedHashMap<>();
+        pools.forEach(draft -> drafts.put(draft.pool(), draft));
+        Map<Group, List<String>> groups = new LinkedHashMap<>();
         users.forEach((ip, sharing) -> {
-            if (!isNodeAddress(ip)
-                    && sharing.stream()
-                            .anyMatch(each -> each.requestedPool().isEmpty()
-                                    && allowing(each, ip).findAny().isEmpty())) {
-                Map<String, Object> template = pools.stream()
-                        .filter(pool -> pool.contains(ip))
-                        .findFirst()
-                        .map(pool -> pool.template)
-                        .orElse(Map.of());
-                groups.computeIfAbsent(new Group(namespacesOf(sharing), template), _ -> new ArrayList<>())
-                        .add(PoolEntry.of(ip));
+            boolean needsPool = spansNamespaces(sharing)
+                    || sharing.stream()
+                            .map(service -> service.request(assigning))
+                            .anyMatch(request -> request.pool().isEmpty() && !isOffered(ip, request, assigning));
+            if (needsPool && unusable(ip).isEmpty()) {
+                Optional<PoolDraft> origin = drafts.entrySet().stream()
+                        .filter(each -> each.getKey().contains(ip))
+                        .map(Map.Entry::getValue)
+                        .findFirst();
+                groups.computeIfAbsent(new Group(namespacesOf(sharing), origin), _ -> new ArrayList<>())
+                        .add(ip.cidr());
             }
         });
+        // A pool that lists the same single address is not narrower, so the priority decides.
+        int highest = pools.stream().mapToInt(pool -> pool.priority).max().orElse(0);
         groups.forEach((group, addresses) -> {
-            for (int from = 0; from < addresses.size(); from += Pool.MOST_ENTRIES) {
-                Pool pool = new Pool(
-                        unusedName("kept-" + group.namespaces().getFirst()),
-                        addresses.subList(from, Math.min(addresses.size(), from + Pool.MOST_ENTRIES)));
+            boolean shared = group.namespaces().size() > 1;
+            for (int from = 0; from < addresses.size(); from += PoolDraft.MOST_ENTRIES) {
+                PoolDraft pool = new PoolDraft(
+                        unusedName((shared ? "shared-" : "kept-")
+                                + group.namespaces().getFirst()),
+                        addresses.subList(from, Math.min(addresses.size(), from + PoolDraft.MOST_ENTRIES)));
                 pool.autoAssign = false;
                 pool.serviceNamespaces = group.namespaces();
-                pool.template.putAll(group.template());
+                pool.shareAcrossNamespaces = shared;
+                pool.priority = shared ? highest + 1 : 0;
+                group.origin().ifPresent(origin -> pool.template.putAll(origin.template));
                 pools.add(pool);
             }
         });
     }
 
-    private Optional<String> obstacle(Service service, InetAddress ip) {
-        String address = IpText.of(ip);
-        Optional<InetAddress> other = service.requested().stream()
-                .filter(requested -> requested.getClass() == ip.getClass() && !requested.equals(ip))
+    private Optional<String> obstacle(Service service, Address ip, List<Pool> assigning) {
+        AllocationRequest request = service.request(assigning);
+        List<Service> sharing = users.getOrDefault(ip, List.of());
+        Optional<String> unusable = unusable(ip);
+        Optional<String> other = request.wished().stream()
+                .filter(text -> Address.allValid(List.of(text)).stream()
+                        .allMatch(wish -> wish.family() == ip.family() && !wish.equals(ip)))
                 .findFirst();
-        if (isNodeAddress(ip)) {
-            return Optional.of(address + " is the address of a node: give the Service another one");
+        if (unusable.isPresent()) {
+            return Optional.of(unusable.get() + ": give the Service another one");
         } else if (other.isPresent()) {
-            return Optional.of("it requests " + IpText.of(other.get())
-                    + ": set the annotation quorumvip.io/addresses to " + address);
-        } else if (allowing(service, ip).findAny().isEmpty()) {
-            return Optional.of("it requests the pool " + service.requestedPool().orElseThrow()
-                    + ", which does not offer it " + address + ": remove that annotation, and import again");
+            return Optional.of("it requests " + other.get() + ": set the annotation " + ServiceAnnotations.ADDRESSES
+                    + " to " + ip);
+        } else if (assigning.stream()
+                .filter(pool -> !spansNamespaces(sharing) || pool.access().sharesAcrossNamespaces())
+                .noneMatch(pool -> pool.offers(ip, request))) {
+            return Optional.of("it requests the pool " + request.pool().orElseThrow() + ", which does not offer it "
+                    + ip + ": remove that annotation, and import again");
         }
-        return users.getOrDefault(ip, List.of()).stream()
+        return sharing.stream()
                 .takeWhile(older -> !older.equals(service))
-                .flatMap(older -> service
-                        .sharingConflict(older)
-                        .map(advice -> "it shares " + address + " with " + older + ": " + advice)
-                        .stream())
+                .flatMap(
+                        older -> service
+                                .sharingConflict(older)
+                                .map(advice -> "it shares " + ip + " with " + older + ": " + advice)
+                                .stream())
                 .findFirst();
     }
 
-    private Stream<Pool> allowing(Service service, InetAddress ip) {
-        boolean confined = pools.stream().anyMatch(pool -> pool.confineNamespaces && pool.selectsNamespaceOf(service));
-        return pools.stream()
-                .filter(pool -> service.requestedPool().orElse(pool.name).equals(pool.name))
-                .filter(pool -> pool.assigns(ip, pools) && pool.admits(service, confined));
+    private static boolean isOffered(Address ip, AllocationRequest request, List<Pool> assigning) {
+        return assigning.stream().anyMatch(pool -> pool.offers(ip, request));
     }
 
-    private boolean isNodeAddress(InetAddress ip) {
-        return nodeAddresses.contains(IpText.of(ip));
+    /** Why no pool can assign the address. */
+    private Optional<String> unusable(Address ip) {
+        if (nodeAddresses.contains(ip)) {
+            return Optional.of(ip + " is the address of a node");
+        }
+        return AddressRange.isServable(ip) ? Optional.empty() : Optional.of(ip + " is not a valid host address");
     }
 
     private String unusedName(String wanted) {
@@ -146,6 +165,10 @@ final class Migration {
                 .filter(name -> !taken.contains(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static boolean spansNamespaces(List<Service> services) {
+        return namespacesOf(services).size() > 1;
     }
 
     private static List<String> namespacesOf(List<Service> services) {

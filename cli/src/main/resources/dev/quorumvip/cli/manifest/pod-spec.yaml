@@ -4,7 +4,7 @@ dnsPolicy: Default
 automountServiceAccountToken: false
 enableServiceLinks: false
 priorityClassName: system-node-critical
-terminationGracePeriodSeconds: 20
+terminationGracePeriodSeconds: 45
 ${all}# The label's value is empty with kubeadm, and "true" with k3s and RKE2.
 ${all}affinity:
 ${all}  nodeAffinity:

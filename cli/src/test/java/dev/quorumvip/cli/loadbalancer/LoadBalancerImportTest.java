@@ -155,7 +155,7 @@ class LoadBalancerImportTest {
     }
 
     @Test
-    void allowsTheSharingAcrossNamespacesThatIsInUse() throws IOException {
+    void allowsOnlyTheSharingAcrossNamespacesThatIsInUse() throws IOException {
         String key = "metallb.universe.tf/allow-shared-ip: dns";
         Execution run = run(
                 "metallb",
@@ -165,7 +165,10 @@ class LoadBalancerImportTest {
                         + service("b", "udp", "192.0.2.241", key, "ports: [{port: 53, protocol: UDP}]"));
 
         run.succeeded();
-        assertSpecs(run, "lan: {addresses: [192.0.2.240/29], shareAcrossNamespaces: true}");
+        assertSpecs(run, """
+                lan: {addresses: [192.0.2.240/29]}
+                shared-a: {addresses: [192.0.2.241/32], serviceNamespaces: [a, b], shareAcrossNamespaces: true, priority: 1, autoAssign: false}
+                """);
     }
 
     @ParameterizedTest
@@ -173,6 +176,8 @@ class LoadBalancerImportTest {
             192.0.2.242 | metallb.io/loadBalancerIPs: 192.0.2.243 |                              | it requests 192.0.2.243
             192.0.2.242 | kube-vip.io/loadbalancerIPs: 0.0.0.0    |                              | quorumvip.io/addresses to 192.0.2.242
             192.0.2.242 | metallb.io/address-pool: other          |                              | it requests the pool other
+            192.0.2.242 | metallb.io/loadBalancerIPs: nonsense    |                              | it requests nonsense
+            169.254.1.1 |                                         |                              | is not a valid host address
             192.0.2.11  |                                         |                              | is the address of a node
             192.0.2.241 | metallb.io/allow-shared-ip: key         |                              | with a/old: give both the same annotation
             192.0.2.241 |                                         | ports: [{port: 80}]          | different ports
@@ -287,7 +292,8 @@ class LoadBalancerImportTest {
             NAME AUTO ASSIGN                                                                         | 2 | is not the output of 'kubectl get -o yaml'
             {kind: [                                                                                 | 2 | is not valid YAML
             {kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [192.0.2/24]}}              | 2 | IPAddressPool a: spec.addresses:
-            {kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [192.0.2.9-192.0.2.1]}}     | 2 | from a lower to a higher
+            {kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [192.0.2.9-192.0.2.1]}}     | 2 | begins after its end
+            {kind: IPAddressPool, metadata: {name: a}, spec: {addresses: [169.254.1.0/24]}}          | 2 | invalid host addresses
             """)
     void refusesOtherInput(String input, int code, String message) throws IOException {
         Execution run = run("metallb", input);

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 record PodCauses(
         String namespace, Supplier<Optional<String>> enforced, Function<HasMetadata, Optional<String>> lastWarning) {
     static final String ENFORCE_LABEL = "pod-security.kubernetes.io/enforce";
+    static final String BACK_OFF = "CrashLoopBackOff";
 
     private static final Set<String> NOT_PULLED =
             Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
@@ -145,7 +146,7 @@ record PodCauses(
                     "cannot pull the image " + container.getImage() + ". Import the image on the node, or correct the "
                             + "chart's image.repository, image.tag or image.pullSecrets"));
         }
-        return (reason.equals("CrashLoopBackOff") ? Optional.ofNullable(container.getLastState()) : state)
+        return (reason.equals(BACK_OFF) ? Optional.ofNullable(container.getLastState()) : state)
                 .map(ContainerState::getTerminated)
                 .filter(end -> !Objects.equals(end.getExitCode(), 0))
                 .map(end -> crashing(pod, container.getName(), end))
@@ -184,7 +185,7 @@ record PodCauses(
                         .allMatch(state -> state == null || state.getWaiting() != null);
     }
 
-    private static Stream<ContainerStatus> containers(Pod pod) {
+    static Stream<ContainerStatus> containers(Pod pod) {
         return Stream.concat(
                 pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());
     }

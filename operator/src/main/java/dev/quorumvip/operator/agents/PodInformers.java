@@ -16,12 +16,14 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Knows the agents by their Pods, in the namespaces where they may be: those of the DaemonSet, and static Pods of a control
@@ -33,6 +35,9 @@ public final class PodInformers implements AgentPods, AutoCloseable {
 
     /** The kubelet sets it on the API server's copy of a static Pod. */
     private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+
+    /** On a slow machine, the kubelet may restart a healthy agent once or twice. */
+    private static final int CRASHES = 3;
 
     /** Of two Pods for one port, the greater one has it. */
     private static final Comparator<AgentPod> HAS_PORT =
@@ -78,6 +83,23 @@ public final class PodInformers implements AgentPods, AutoCloseable {
                     .forEach(agent -> byAddress.merge(agent.rest(), agent, BinaryOperator.maxBy(HAS_PORT)));
         }
         return byAddress.values().stream().sorted().toList();
+    }
+
+    @Override
+    public Set<String> crashing() {
+        return all().stream()
+                .filter(PodInformers::keepsCrashing)
+                .map(pod -> pod.getSpec().getNodeName())
+                .collect(Collectors.toSet());
+    }
+
+    static boolean keepsCrashing(Pod pod) {
+        return pod.getStatus() != null
+                && PodCauses.containers(pod)
+                        .filter(container -> Objects.requireNonNullElse(container.getRestartCount(), 0) >= CRASHES)
+                        .flatMap(container -> Stream.ofNullable(container.getState()))
+                        .flatMap(state -> Stream.ofNullable(state.getWaiting()))
+                        .anyMatch(waiting -> PodCauses.BACK_OFF.equals(waiting.getReason()));
     }
 
     /** All agent Pods, including those without a node. */

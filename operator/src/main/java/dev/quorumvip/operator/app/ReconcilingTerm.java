@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.app;
 
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.crd.VirtualIP;
@@ -7,7 +8,6 @@ import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.operator.agents.AgentConnections;
 import dev.quorumvip.operator.agents.PodDiagnosis;
 import dev.quorumvip.operator.agents.PodInformers;
-import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.formation.ClusterController;

@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.cli;
 
-import dev.quorumvip.operator.allocation.AddressRange;
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.operator.app.OperatorProcess;
 import dev.quorumvip.operator.app.OperatorSettings;
 import dev.quorumvip.operator.runtime.OperatorLogSetup;

@@ -250,14 +250,18 @@ public final class ClusterController extends Loop {
 
     private void adviseRecovery(QuorumView view, Set<String> up) {
         long now = nanos.getAsLong();
+        // An agent that keeps crashing is not merely slow.
+        Set<String> mayStart = new HashSet<>(up);
+        mayStart.removeAll(pods.crashing());
         boolean lost = view.reach() == Reach.NO_QUORUM
-                && recorded.filter(founding -> FormationPlanner.hasLostMembers(view.agents(), up, founding))
+                && recorded.filter(founding -> FormationPlanner.hasLostMembers(view.agents(), mayStart, founding))
                         .isPresent();
         lostAt = lost ? Optional.of(lostAt.orElse(now)) : Optional.empty();
         if (lostAt.filter(at -> now - at >= LOST_FOR.toNanos()).isPresent()) {
             cluster()
                     .ifPresent(id -> found.add(Cause.note(
-                            "if the missing nodes are permanently off or erased, run: " + recoverCommand + id)));
+                            "if the missing nodes are permanently off or erased, or their agents cannot be repaired, run: "
+                                    + recoverCommand + id)));
         }
     }
 

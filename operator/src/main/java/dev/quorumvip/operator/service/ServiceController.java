@@ -1,12 +1,12 @@
 package dev.quorumvip.operator.service;
 
+import dev.quorumvip.allocation.AddressHistory;
+import dev.quorumvip.allocation.PoolUse;
+import dev.quorumvip.allocation.Refusal;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
-import dev.quorumvip.operator.allocation.AddressHistory;
-import dev.quorumvip.operator.allocation.PoolUse;
-import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.runtime.Loop;
@@ -261,7 +261,6 @@ public final class ServiceController extends Loop {
         ServiceSnapshot sight = informers.sight();
         ExternalAddresses around = strangers.judged(surroundings.get(), nanos.getAsLong());
         Observation observed = Observation.of(sight, policy);
-        users.update(observed.services(), sight);
         Map<String, Map<String, List<String>>> subnets = new HashMap<>();
         NodeView nodes = new NodeView(
                 view.get(),
@@ -276,10 +275,11 @@ public final class ServiceController extends Loop {
                 EgressSources.of(informers.slices(), inside.get()),
                 history,
                 new TemplateGuard(nodes, patience));
+        users.update(plan.services(), sight);
         history = plan.history();
         free.register(rows(plan.uses()), true);
-        ServicePlanner.Plan amended = backups.amend(plan, observed.services(), sight, wall.instant());
-        amended = outages.amend(amended, observed.services(), sight, nodes);
+        ServicePlanner.Plan amended = backups.amend(plan, plan.services(), sight, wall.instant());
+        amended = outages.amend(amended, plan.services(), sight, nodes);
         amended = SettingWarnings.amend(amended, observed, sight, nodes);
         amended = SharingNotices.amend(amended, observed, nodes);
         Duration again = Collections.min(List.of(patience.endPass(), runner.run(amended, sight)));

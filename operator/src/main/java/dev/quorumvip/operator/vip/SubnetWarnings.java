@@ -1,5 +1,7 @@
 package dev.quorumvip.operator.vip;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.crd.Advertise;
 import dev.quorumvip.crd.HolderStatus;
@@ -7,8 +9,6 @@ import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressRange;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.quorum.AgentSight;

@@ -12,7 +12,11 @@ class PodInformersTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
     private static AgentPod agent(String phase, String containers) {
-        Pod pod = YAML.unmarshal("""
+        return PodInformers.agent(pod(phase, containers), 9900).orElseThrow();
+    }
+
+    private static Pod pod(String phase, String containers) {
+        return YAML.unmarshal("""
                 metadata: {name: agent}
                 spec:
                   nodeName: n1
@@ -21,7 +25,18 @@ class PodInformersTest {
                   - {name: injected}
                 status: {phase: %s, hostIP: 10.0.0.1, containerStatuses: %s}
                 """.formatted(phase, containers), Pod.class);
-        return PodInformers.agent(pod, 9900).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}  | true
+            restartCount: 1, state: {waiting: {reason: CrashLoopBackOff}}  | false
+            restartCount: 3, state: {waiting: {reason: ContainerCreating}} | false
+            restartCount: 3, state: {running: {}}                          | false
+            """)
+    void keepsCrashingOnlyAfterSeveralRestarts(String status, boolean crashing) {
+        assertThat(PodInformers.keepsCrashing(pod("Running", "[{name: agent, " + status + "}]")))
+                .isEqualTo(crashing);
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import dev.quorumvip.operator.quorum.FakeAgents;
 import dev.quorumvip.operator.quorum.QuorumListener;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
+import dev.quorumvip.operator.quorum.Reach;
 import dev.quorumvip.operator.vip.Orphans;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -141,6 +142,27 @@ class ClusterControllerTest {
         later(Duration.ofSeconds(30));
         keeper.tick();
         assertThat(changes()).contains("delete web of kubernetes/uid-of-web");
+    }
+
+    @Test
+    void advisesRecoveryWhenAgentsKeepCrashingButNotWhileTheyStart() {
+        store.known = new Founding(List.of(), Optional.of(CLUSTER), List.of("10.0.0.1:8800", "10.0.0.2:8800"));
+        agents.withoutQuorum.add(1);
+        agents.silent.addAll(Set.of(2, 3, 4));
+        watch.start();
+        await().atMost(LIMIT).until(() -> watch.view().reach() == Reach.NO_QUORUM);
+
+        assertThat(causesAfterAnHour()).doesNotContain(Recovery.REQUEST);
+        agents.crashing.addAll(Set.of("n2", "n3", "n4"));
+        assertThat(causesAfterAnHour()).contains(Recovery.REQUEST + "=" + CLUSTER);
+    }
+
+    private String causesAfterAnHour() {
+        for (int i = 0; i < 3; i++) {
+            keeper.tick();
+            later(Duration.ofMinutes(20));
+        }
+        return keeper.causes().toString();
     }
 
     @Test

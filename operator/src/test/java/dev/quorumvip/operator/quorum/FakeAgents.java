@@ -36,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The agents of a cluster, in memory. All of them report the same, but a test can make some of them silent. */
 public final class FakeAgents implements AgentPods, AgentSwitchboard {
+    public final Set<String> crashing = ConcurrentHashMap.newKeySet();
     public final Map<String, VipStatus> vips = new ConcurrentHashMap<>();
     public final Map<String, MemberStatus> members = new ConcurrentHashMap<>();
     public final Map<Integer, String> clusters = new ConcurrentHashMap<>();
@@ -88,6 +89,11 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         synchronized (pods) {
             return List.copyOf(pods.values());
         }
+    }
+
+    @Override
+    public Set<String> crashing() {
+        return Set.copyOf(crashing);
     }
 
     @Override

@@ -53,6 +53,9 @@ final class FenceTable {
                     AGENT_IS_THERE.stream(), restartTimer(PacketFamily.IP, FENCING, FENCING_WITHOUT_AGENT).stream())
             .toList();
 
+    /** Shortens {@link #FENCING_WITHOUT_AGENT} to {@link #WITHOUT_AGENT}. */
+    static final List<NftChange> FENCING_ENDS_SOON = restartTimer(PacketFamily.IP, FENCING, WITHOUT_AGENT);
+
     /** Records that the agent has stopped cleanly. */
     static final List<NftChange> AGENT_HAS_LEFT =
             forEachFamily(family -> List.of(new NftChange.FlushSet(family.number(), AGENT)));

@@ -213,6 +213,10 @@ final class FenceWatch implements AutoCloseable {
         if (number % ROUNDS_PER_RECOVERY == 0) {
             fence.recoverIfIdle();
         }
+        update();
+    }
+
+    private void update() throws NetlinkException {
         try {
             follow();
         } finally {
@@ -366,6 +370,21 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
+    /**
+     * An agent in Kubernetes does not know whether it stops for good, and its node has no command that removes the tables. They
+     * would block kube-proxy if a Service got a former VIP. The VIPs' translated connections have been deleted by now, so only a
+     * rule that names a VIP needs the fence for longer than a restart takes.
+     */
+    private void makeWayForKubeProxy() throws NetlinkException {
+        Set<InetAddress> fenced = fence.fenced();
+        if (!fenced.isEmpty()
+                && fenced.stream().noneMatch(fence::isGuarded)
+                && !nat.kubeProxyAddresses().isEmpty()
+                && !nat.mayTranslate(fenced)) {
+            var unused = kernel.commitUnlessMissing(FenceTable.FENCING_ENDS_SOON);
+        }
+    }
+
     /** Stops the worker after a final update. */
     @Override
     public void close() {
@@ -378,8 +397,10 @@ final class FenceWatch implements AutoCloseable {
             }
             toBlock = Set.of();
             moved.replaceAll((ip, since) -> since - ROUNDS_UNTIL_GONE);
-            attempt(this::follow);
-            attempt(this::release);
+            attempt(() -> {
+                update();
+                makeWayForKubeProxy();
+            });
         });
         worker.shutdown();
         try {

@@ -93,6 +93,13 @@ public final class MachineNat implements AutoCloseable {
         return all;
     }
 
+    /** Whether a rule names one of these addresses and translates it, or may do so unseen in legacy iptables. */
+    boolean mayTranslate(Set<InetAddress> ips) throws NetlinkException {
+        return hasLegacyNat("ip")
+                || hasLegacyNat("ip6")
+                || translations().stream().map(Translation::destination).anyMatch(ips::contains);
+    }
+
     /** The rules of nftables and iptables-nft that name single addresses and translate them. */
     public List<Translation> translations() throws NetlinkException {
         List<Table> withNat = ruleset.tablesWithDnatChain();

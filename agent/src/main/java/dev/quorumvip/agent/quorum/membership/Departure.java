@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
 
-    /** With the hooks' 10 s, this is below the 45 s after which systemd kills the agent. */
+    /** With the hooks' 10 s, this is below the 45 s after which systemd or the kubelet kills the agent. */
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** The longest wait for one step of a move. A very busy machine is slow at each of them. */

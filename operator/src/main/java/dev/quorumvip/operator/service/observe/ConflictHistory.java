@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service.observe;
 
-import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.allocation.Address;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

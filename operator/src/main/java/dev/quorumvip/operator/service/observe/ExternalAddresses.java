@@ -1,9 +1,9 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.Claim;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.Claim;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,13 +40,13 @@ public record ExternalAddresses(Map<Address, String> nodes, List<Claim> claims, 
      */
     public static ExternalAddresses of(Map<String, List<String>> nodes, Collection<VipStatus> vips) {
         Map<Address, String> owners = new HashMap<>();
-        nodes.forEach((node, texts) -> ResourceReader.addresses(texts)
-                .forEach(address -> owners.putIfAbsent(address, "the node '" + node + "'")));
+        nodes.forEach((node, texts) ->
+                Address.allValid(texts).forEach(address -> owners.putIfAbsent(address, "the node '" + node + "'")));
         Map<Address, Conflict> conflicts = new HashMap<>();
         vips.stream()
                 .filter(vip -> vip.state() != VipState.HELD)
                 .flatMap(vip -> Stream.ofNullable(vip.addressConflict()))
-                .forEach(conflict -> ResourceReader.addresses(List.of(conflict.address()))
+                .forEach(conflict -> Address.allValid(List.of(conflict.address()))
                         .forEach(address -> conflicts.put(address, new Conflict(conflict.claimant(), false))));
         return new ExternalAddresses(
                 owners, vips.stream().map(ExternalAddresses::claim).toList(), conflicts);
@@ -56,7 +56,7 @@ public record ExternalAddresses(Map<Address, String> nodes, List<Claim> claims, 
         return new Claim(
                 vip.name(),
                 List.of(),
-                ResourceReader.addresses(vip.addresses()),
+                Address.allValid(vip.addresses()),
                 Map.of(),
                 Claim.Standing.ACCEPTED,
                 Instant.EPOCH);

@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service.observe;
 
-import java.util.List;
+import dev.quorumvip.allocation.ServiceAnnotations;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -13,10 +13,10 @@ public final class MetadataKeys {
     public static final String FINALIZER = "quorumvip.io/load-balancer";
 
     /** On a Service: the addresses that it wants, separated by commas. */
-    public static final String ADDRESSES = "quorumvip.io/addresses";
+    public static final String ADDRESSES = ServiceAnnotations.ADDRESSES;
 
     /** On a Service: the pool that it wants an address of. On a VirtualIP, as a label: the pool that it has one of. */
-    public static final String POOL = "quorumvip.io/pool";
+    public static final String POOL = ServiceAnnotations.POOL;
 
     /** On a Service: the nodes that should hold its address, best first, separated by commas. */
     public static final String PREFERRED_NODES = "quorumvip.io/preferred-nodes";
@@ -30,23 +30,8 @@ public final class MetadataKeys {
     /** On a shared VirtualIP, set by the operator: the {@code Sharing#terms} of each of its Services. */
     public static final String SHARED_BY = "quorumvip.io/shared-by";
 
-    /** kube-vip lets Services share the address in this annotation without a key. */
-    static final String KUBE_VIP_ADDRESSES = "kube-vip.io/loadbalancerIPs";
-
-    /** The addresses on Services that come from MetalLB or kube-vip. */
-    public static final List<String> ADDRESSES_ELSEWHERE =
-            List.of("metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs", KUBE_VIP_ADDRESSES);
-
-    /** The pool, ours and MetalLB's. */
-    public static final List<String> POOL_ANYWHERE =
-            List.of(POOL, "metallb.io/address-pool", "metallb.universe.tf/address-pool");
-
     /** On a Service: the key under which it shares an address with others. */
-    public static final String SHARING_KEY = "quorumvip.io/allow-shared-ip";
-
-    /** The sharing key, ours and MetalLB's. */
-    static final List<String> SHARED =
-            List.of(SHARING_KEY, "metallb.io/allow-shared-ip", "metallb.universe.tf/allow-shared-ip");
+    public static final String SHARING_KEY = ServiceAnnotations.SHARING_KEY;
 
     /**
      * On a Service, as a label: {@code true} source-NATs its Pods' traffic to its address. Kubernetes copies a Service's

@@ -1,8 +1,8 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.VipStatus;
-import dev.quorumvip.operator.allocation.AddressRange;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.List;

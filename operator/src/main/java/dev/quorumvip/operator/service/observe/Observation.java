@@ -1,25 +1,28 @@
 package dev.quorumvip.operator.service.observe;
 
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.Pool;
-import dev.quorumvip.operator.allocation.Tenant;
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.Pool;
+import dev.quorumvip.allocation.Tenant;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A {@link ServiceSnapshot} in the planner's terms.
  *
  * @param services those that are ours, or were
  * @param foreign the addresses in the status of all other Services
+ * @param departing the Services that leave a shared address because they request another
  */
 public record Observation(
         List<ObservedService> services,
         Map<String, ObservedPool> pools,
         Map<String, ObservedVip> vips,
-        Map<Address, ServiceKey> foreign) {
+        Map<Address, ServiceKey> foreign,
+        Set<ServiceKey> departing) {
 
     /** Reads the objects, and decides which VirtualIP each Service uses. */
     public static Observation of(ServiceSnapshot snapshot, ServicePolicy policy) {
@@ -36,7 +39,16 @@ public record Observation(
                         policy.isWanted(service),
                         groups.isRecorded(key),
                         tenant(key.namespace(), snapshot, all))));
-        return new Observation(groups.assign(services), pools, vips, snapshot.foreign());
+        return new Observation(groups.assign(services), pools, vips, snapshot.foreign(), groups.departing());
+    }
+
+    /** The same, as if these Services requested the addresses that they show. */
+    public Observation withStaying(Set<ServiceKey> staying) {
+        ServiceGroups groups = new ServiceGroups(vips.values());
+        List<ObservedService> regrouped = groups.assign(services.stream()
+                .map(service -> staying.contains(service.key()) ? service.requestingShown() : service)
+                .toList());
+        return new Observation(regrouped, pools, vips, foreign, groups.departing());
     }
 
     private static Tenant tenant(String name, ServiceSnapshot snapshot, List<Pool> pools) {

@@ -1,7 +1,7 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.Pool;
 import dev.quorumvip.crd.VirtualIPTemplate;
-import dev.quorumvip.operator.allocation.Pool;
 import java.util.List;
 
 /**

@@ -1,7 +1,9 @@
 package dev.quorumvip.operator.service.observe;
 
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AllocationRequest;
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressUse;
+import dev.quorumvip.allocation.AllocationRequest;
+import dev.quorumvip.allocation.ServiceAnnotations;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.Comparator;
 import java.util.List;
@@ -46,25 +48,30 @@ public record ObservedService(
     }
 
     ObservedService ownedBy(ServiceKey other) {
-        return other.equals(owner)
-                ? this
-                : new ObservedService(
-                        key,
-                        other,
-                        ports,
-                        wanted,
-                        deleted,
-                        held,
-                        request.withVip(other.vip()),
-                        selector,
-                        healthPort,
-                        ingress,
-                        annotations);
+        return other.equals(owner) ? this : with(other, request.withVip(other.vip()));
+    }
+
+    ObservedService requestingShown() {
+        return with(owner, request.forShown());
+    }
+
+    private ObservedService with(ServiceKey newOwner, AllocationRequest newRequest) {
+        return new ObservedService(
+                key, newOwner, ports, wanted, deleted, held, newRequest, selector, healthPort, ingress, annotations);
+    }
+
+    private ServiceAnnotations requests() {
+        return new ServiceAnnotations(annotations);
+    }
+
+    /** Whether the annotations of both permit them to share an address. */
+    boolean permitsSharingWith(ObservedService other) {
+        return requests().permitSharingWith(other.requests());
     }
 
     /** The key under which it shares an address. */
     public Optional<String> sharingKey() {
-        return ResourceReader.first(annotations, MetadataKeys.SHARED);
+        return requests().sharingKey();
     }
 
     /** The form in which a VirtualIP records the sharing key. */
@@ -74,7 +81,7 @@ public record ObservedService(
 
     /** The valid addresses that it requests. */
     public List<Address> wishes() {
-        return ResourceReader.addresses(request.wished());
+        return Address.allValid(request.wished());
     }
 
     /** The addresses that it shows, or else those that it showed last. */
@@ -84,27 +91,18 @@ public record ObservedService(
 
     /** The entries of its annotation {@link MetadataKeys#PREFERRED_NODES}, which may be invalid. */
     public List<String> preferredNodes() {
-        return ResourceReader.split(annotations.getOrDefault(MetadataKeys.PREFERRED_NODES, ""));
+        return requests().list(MetadataKeys.PREFERRED_NODES);
     }
 
     /** Why one address cannot serve both Services. */
     public Optional<String> conflictWith(ObservedService other) {
-        String name = other.key.relativeTo(key.namespace());
-        boolean local = healthPort.isPresent();
-        if (local != other.healthPort.isPresent()) {
-            return Optional.of("this Service cannot share the address of the Service '" + name
-                    + "', because the two have a different externalTrafficPolicy");
-        }
-        // One node has the address, so it must have endpoints of both.
-        if (local && (selector.isEmpty() || !selector.equals(other.selector) || !isNeighborOf(other))) {
-            return Optional.of(
-                    "this Service and '" + name + "' do not select the same Pods. Services with"
-                            + " externalTrafficPolicy Local can share an address only within a namespace, and if their selectors are equal and not empty");
-        }
-        return ports.stream()
-                .filter(other.ports::contains)
-                .min(Comparator.naturalOrder())
-                .map(port -> "the Service '" + name + "' already uses port " + port + " of the shared address");
+        return use().conflictWith(other.use())
+                .map(why -> "this Service cannot share the address of the Service '"
+                        + other.key.relativeTo(key.namespace()) + "': " + why);
+    }
+
+    private AddressUse use() {
+        return new AddressUse(key.namespace(), ports, healthPort.isPresent(), selector);
     }
 
     /** Whether both are in the same namespace. */

@@ -1,8 +1,8 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.Claim;
 import dev.quorumvip.crd.VirtualIPSpec;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.Claim;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,12 @@ public record ObservedVip(
                 .isPresent();
     }
 
-    /** The Services that it was last made for. */
+    /** Whether another namespace has had the address longer than this Service's. That namespace is the host. */
+    public boolean isGuest(ServiceKey user) {
+        return users().stream().limit(1).anyMatch(host -> !host.namespace().equals(user.namespace()));
+    }
+
+    /** The Services that it was last made for, those of the host first. */
     public List<ServiceKey> users() {
         return service.map(owner -> sharedBy.isEmpty()
                         ? List.of(owner)

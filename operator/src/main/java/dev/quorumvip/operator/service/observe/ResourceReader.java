@@ -1,19 +1,20 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressRange;
+import dev.quorumvip.allocation.AllocationRequest;
+import dev.quorumvip.allocation.Claim;
+import dev.quorumvip.allocation.Family;
+import dev.quorumvip.allocation.Pool;
+import dev.quorumvip.allocation.PoolAccess;
+import dev.quorumvip.allocation.ServiceAnnotations;
+import dev.quorumvip.allocation.Tenant;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolSpec;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressRange;
-import dev.quorumvip.operator.allocation.AllocationRequest;
-import dev.quorumvip.operator.allocation.Claim;
-import dev.quorumvip.operator.allocation.Family;
-import dev.quorumvip.operator.allocation.Pool;
-import dev.quorumvip.operator.allocation.PoolAccess;
-import dev.quorumvip.operator.allocation.Tenant;
 import dev.quorumvip.operator.vip.Conditions;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,7 +25,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,26 +48,25 @@ public final class ResourceReader {
      * A Service that is ours.
      *
      * @param wanted whether it is to have addresses of ours
-     * @param served whether it has a VirtualIP. Annotations of MetalLB and kube-vip apply only before that: a Service may
-     *     have had our address for long, with such an annotation left over
+     * @param served whether it has a VirtualIP
      */
     static ObservedService of(Service service, boolean wanted, boolean served, Tenant namespace) {
         ObjectMeta metadata = service.getMetadata();
         ServiceSpec spec = service.getSpec();
         ServiceKey key = key(service);
         List<String> ingress = ingress(service);
-        Map<String, String> annotations = metadata.getAnnotations();
+        ServiceAnnotations annotations = new ServiceAnnotations(metadata.getAnnotations());
+        List<Family> families = Family.ofService(spec.getIpFamilies());
         AllocationRequest request = new AllocationRequest(
                 key.vip(),
                 namespace,
                 metadata.getLabels(),
-                families(spec.getIpFamilies()),
+                families,
                 !"PreferDualStack".equals(spec.getIpFamilyPolicy()),
-                wished(service, served),
-                first(annotations, served ? List.of(MetadataKeys.POOL) : MetadataKeys.POOL_ANYWHERE)
-                        .map(String::strip),
-                addresses(ingress),
-                addresses(split(annotations.getOrDefault(MetadataKeys.ASSIGNED, ""))),
+                annotations.addresses(Objects.requireNonNullElse(spec.getLoadBalancerIP(), ""), families, served),
+                annotations.pool(served),
+                Address.allValid(ingress),
+                Address.allValid(annotations.list(MetadataKeys.ASSIGNED)),
                 made(service));
         return new ObservedService(
                 key,
@@ -80,61 +79,13 @@ public final class ResourceReader {
                 spec.getSelector(),
                 healthPort(spec),
                 ingress,
-                annotations);
-    }
-
-    private static List<String> wished(Service service, boolean served) {
-        Map<String, String> annotations = service.getMetadata().getAnnotations();
-        String ours = annotations.get(MetadataKeys.ADDRESSES);
-        if (ours != null) {
-            return split(ours);
-        }
-        List<String> field = split(Objects.requireNonNullElse(service.getSpec().getLoadBalancerIP(), ""));
-        List<String> elsewhere = served
-                ? List.of()
-                : split(first(annotations, MetadataKeys.ADDRESSES_ELSEWHERE).orElse(""));
-        if (field.isEmpty()) {
-            return elsewhere;
-        }
-        // kube-vip copies only the first address of its annotation to the field.
-        List<Family> missing = new ArrayList<>(families(service.getSpec().getIpFamilies()));
-        addresses(field).forEach(address -> missing.remove(address.family()));
-        return Stream.concat(
-                        field.stream(),
-                        addresses(elsewhere).stream()
-                                .filter(address -> missing.contains(address.family()))
-                                .map(Address::toString))
-                .toList();
+                annotations.all());
     }
 
     private static Set<String> ports(ServiceSpec spec) {
         return spec.getPorts().stream()
                 .map(port -> port.getPort() + "/" + Objects.requireNonNullElse(port.getProtocol(), "TCP"))
                 .collect(Collectors.toSet());
-    }
-
-    private static List<Family> families(List<String> named) {
-        return named.isEmpty()
-                ? List.of(Family.IPV4)
-                : named.stream()
-                        .map(name -> name.equals(Family.IPV6.toString()) ? Family.IPV6 : Family.IPV4)
-                        .toList();
-    }
-
-    /** The value of the first of these annotations that is set. */
-    public static Optional<String> first(Map<String, String> annotations, List<String> names) {
-        return names.stream()
-                .filter(annotations::containsKey)
-                .map(annotations::get)
-                .findFirst();
-    }
-
-    /** The entries of a list with commas. */
-    public static List<String> split(String addresses) {
-        return Arrays.stream(addresses.split(","))
-                .map(String::strip)
-                .filter(address -> !address.isEmpty())
-                .toList();
     }
 
     /** The API server gives a Service this port only where the policy is Local. */
@@ -157,12 +108,13 @@ public final class ResourceReader {
     public static ObservedVip of(VirtualIP vip) {
         ObjectMeta metadata = vip.getMetadata();
         Map<String, String> labels = metadata.getLabels();
-        List<Address> wanted = addresses(vip.getSpec().addresses());
+        List<Address> wanted = Address.allValid(vip.getSpec().addresses());
         String pool = labels.getOrDefault(MetadataKeys.POOL, "");
         Map<Address, String> pools = new HashMap<>();
         wanted.forEach(address -> pools.putIfAbsent(
                 address, pools.isEmpty() ? pool : labels.getOrDefault(MetadataKeys.SECOND_POOL, pool)));
-        Claim claim = new Claim(metadata.getName(), wanted, addresses(told(vip)), pools, standing(vip), made(vip));
+        Claim claim =
+                new Claim(metadata.getName(), wanted, Address.allValid(told(vip)), pools, standing(vip), made(vip));
         return new ObservedVip(
                 claim,
                 ServiceKey.of(metadata.getName(), labels),
@@ -230,19 +182,6 @@ public final class ResourceReader {
         return Optional.ofNullable(pool.getStatus())
                 .map(VirtualIPPoolStatus::usedAddresses)
                 .orElse("");
-    }
-
-    /** With or without a prefix; what is none is left out, such as a host name that another controller put there. */
-    public static List<Address> addresses(List<String> texts) {
-        List<Address> addresses = new ArrayList<>();
-        for (String text : texts) {
-            try {
-                addresses.add(Address.ofCidr(text));
-            } catch (IllegalArgumentException e) {
-                // It can be nobody's here.
-            }
-        }
-        return addresses;
     }
 
     public static Instant made(HasMetadata object) {

@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service.observe;
 
-import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -87,6 +89,21 @@ final class ServiceGroups {
                 .toList();
     }
 
+    /** After {@link #assign}: the Services that leave others with a working address, only because they request another. */
+    Set<ServiceKey> departing() {
+        return placed.values().stream()
+                .filter(service -> !service.request().shown().isEmpty())
+                .filter(service -> current(service)
+                        .filter(group -> !group.owner().equals(service.owner())
+                                && !group.members().isEmpty())
+                        .filter(group ->
+                                group.addresses().containsAll(service.request().shown()))
+                        .filter(group -> !isContent(service, group) && mayStay(service, group))
+                        .isPresent())
+                .map(ObservedService::key)
+                .collect(Collectors.toSet());
+    }
+
     private void place(List<ObservedService> services, Function<ObservedService, Optional<Group>> rule) {
         for (ObservedService service : services) {
             if (!placed.containsKey(service.key())) {
@@ -105,11 +122,10 @@ final class ServiceGroups {
                 .map(groups::get);
     }
 
-    /** A Service in another namespace than the VirtualIP's never keeps the address when the keys cease to match. */
+    /** A guest never keeps the address when the keys cease to match. */
     private boolean isGuest(ObservedService service) {
-        return current(service)
-                .filter(group -> !group.owner().namespace().equals(service.key().namespace()))
-                .isPresent();
+        return isRecorded(service.key())
+                && Objects.requireNonNull(recorded.get(service.key())).isGuest(service.key());
     }
 
     private boolean keepsItsKey(ObservedService service) {
@@ -132,7 +148,8 @@ final class ServiceGroups {
 
     private static boolean mayStay(ObservedService service, Group group) {
         return group.members().stream()
-                .allMatch(other -> service.sharingKey().equals(other.sharingKey()) || areOfKubeVip(service, other));
+                .allMatch(
+                        other -> service.sharingKey().equals(other.sharingKey()) || service.permitsSharingWith(other));
     }
 
     private static Optional<Group> stay(ObservedService service, Group group) {
@@ -172,10 +189,10 @@ final class ServiceGroups {
     }
 
     private static boolean mayShare(ObservedService service, ObservedService other) {
-        if (areOfKubeVip(service, other)) {
+        if (service.permitsSharingWith(other)) {
             return true;
         } else if (service.sharingKey().isPresent() || other.sharingKey().isPresent()) {
-            return service.sharingKey().equals(other.sharingKey());
+            return false;
         }
         // kube-vip also shares an address that both have in spec.loadBalancerIP. Across namespaces only the status
         // proves that, because users can write the annotation that records former addresses.
@@ -186,16 +203,6 @@ final class ServiceGroups {
                 .anyMatch(address -> had.contains(address)
                         && other.former().contains(address)
                         && other.wishes().contains(address));
-    }
-
-    private static boolean areOfKubeVip(ObservedService service, ObservedService other) {
-        return Stream.of(service, other)
-                        .allMatch(each -> each.annotations().containsKey(MetadataKeys.KUBE_VIP_ADDRESSES))
-                && kubeVipAddresses(service).stream().anyMatch(kubeVipAddresses(other)::contains);
-    }
-
-    private static List<String> kubeVipAddresses(ObservedService service) {
-        return ResourceReader.split(service.annotations().getOrDefault(MetadataKeys.KUBE_VIP_ADDRESSES, ""));
     }
 
     /** With MetalLB's annotation, a key only permits sharing, and another requested address means another group. */

@@ -1,8 +1,8 @@
 package dev.quorumvip.operator.service.observe;
 
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
-import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Collection;
@@ -39,7 +39,7 @@ public record ServiceSnapshot(
             if (policy.isOurs(service)) {
                 ours.put(key, service);
             } else {
-                ResourceReader.addresses(ResourceReader.ingress(service))
+                Address.allValid(ResourceReader.ingress(service))
                         .forEach(address -> foreign.merge(address, key, BinaryOperator.minBy(ServiceKey::compareTo)));
             }
         }

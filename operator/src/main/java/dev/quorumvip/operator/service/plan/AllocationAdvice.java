@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service.plan;
 
-import dev.quorumvip.operator.allocation.Refusal;
+import dev.quorumvip.allocation.Refusal;
 import dev.quorumvip.operator.service.observe.MetadataKeys;
 
 /**

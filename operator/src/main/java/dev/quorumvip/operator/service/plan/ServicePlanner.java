@@ -1,22 +1,21 @@
 package dev.quorumvip.operator.service.plan;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressHistory;
+import dev.quorumvip.allocation.Allocation;
+import dev.quorumvip.allocation.AllocationPlanner;
+import dev.quorumvip.allocation.Claim;
+import dev.quorumvip.allocation.PoolUse;
+import dev.quorumvip.allocation.Refusal;
+import dev.quorumvip.allocation.Reservations;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPTemplate;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressHistory;
-import dev.quorumvip.operator.allocation.Allocation;
-import dev.quorumvip.operator.allocation.AllocationPlanner;
-import dev.quorumvip.operator.allocation.Claim;
-import dev.quorumvip.operator.allocation.PoolUse;
-import dev.quorumvip.operator.allocation.Refusal;
-import dev.quorumvip.operator.allocation.Reservations;
 import dev.quorumvip.operator.service.observe.EgressSources;
 import dev.quorumvip.operator.service.observe.ExternalAddresses;
 import dev.quorumvip.operator.service.observe.Observation;
 import dev.quorumvip.operator.service.observe.ObservedPool;
 import dev.quorumvip.operator.service.observe.ObservedService;
 import dev.quorumvip.operator.service.observe.ObservedVip;
-import dev.quorumvip.operator.service.observe.ResourceReader;
 import dev.quorumvip.operator.service.observe.ServicePolicy;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * After another machine was found to have one, for longer than a moment: it gets another one, unless it asks for that one.
  * After it asks for something else, or its pool's template says something else: its VirtualIP is changed, unless
  *     the new template would interrupt a working address ({@link TemplateGuard}).
+ * After it shares an address and asks for another: it stays with the others until it can have that one.
  * After it is ours no more, or is deleted: its VirtualIP is deleted, and once that is gone our finalizer is taken off.
  * </pre>
  */
@@ -52,8 +52,13 @@ public final class ServicePlanner {
      * @param steps for each Service, in this order; if one of them fails, those after it are not to be done
      * @param uses how much of each pool is given away then
      * @param history the addresses that have been in use by then
+     * @param services each with the VirtualIP that it uses in this plan
      */
-    public record Plan(Map<ServiceKey, List<ServiceStep>> steps, Map<String, PoolUse> uses, AddressHistory history) {
+    public record Plan(
+            Map<ServiceKey, List<ServiceStep>> steps,
+            Map<String, PoolUse> uses,
+            AddressHistory history,
+            List<ObservedService> services) {
         /** This plan with Events before a Service's steps, because a failed write ends those. */
         Plan withEvents(Map<ServiceKey, List<ServiceStep>> events) {
             Map<ServiceKey, List<ServiceStep>> all = new TreeMap<>(steps);
@@ -70,7 +75,7 @@ public final class ServicePlanner {
         }
 
         Plan withSteps(Map<ServiceKey, List<ServiceStep>> others) {
-            return new Plan(others, uses, history);
+            return new Plan(others, uses, history, services);
         }
     }
 
@@ -109,8 +114,8 @@ public final class ServicePlanner {
         this.surroundings = surroundings;
         Set<Address> insisted = services.stream()
                 .map(ObservedService::request)
-                .flatMap(request ->
-                        Stream.concat(request.shown().stream(), ResourceReader.addresses(request.wished()).stream()))
+                .flatMap(
+                        request -> Stream.concat(request.shown().stream(), Address.allValid(request.wished()).stream()))
                 .collect(Collectors.toSet());
         this.strangers = surroundings.conflicts().entrySet().stream()
                 .filter(conflict -> conflict.getValue().stays() && !insisted.contains(conflict.getKey()))
@@ -148,13 +153,43 @@ public final class ServicePlanner {
                         .filter(service -> !planner.isNameTaken(service))
                         .map(ObservedService::request)
                         .toList());
+        Map<ServiceKey, List<ServiceStep>> staying = new HashMap<>();
+        services.stream()
+                .filter(service -> observed.departing().contains(service.key()))
+                .forEach(service -> planner.whyItStays(service, allocated.allocations())
+                        .ifPresent(warning -> staying.put(service.key(), List.of(warning))));
+        if (!staying.isEmpty()) {
+            // This ends, because a Service that requests what it shows does not depart.
+            return plan(observed.withStaying(staying.keySet()), surroundings, policy, egress, history, guard)
+                    .withEvents(staying);
+        }
         Map<ServiceKey, List<ServiceStep>> steps = new TreeMap<>();
         for (ObservedService service : services) {
             steps.put(service.key(), planner.next(service, allocated.allocations()));
         }
         planner.orphans(services).forEach(steps::put);
         steps.values().removeIf(List::isEmpty);
-        return new Plan(steps, allocated.uses(), allocated.history());
+        return new Plan(steps, allocated.uses(), allocated.history(), services);
+    }
+
+    /** The warning for a departing Service that cannot have the address that it requests. */
+    private Optional<ServiceStep> whyItStays(ObservedService service, Map<String, Allocation> allocations) {
+        List<Address> kept = service.request().shown();
+        return sharing.refusal(service)
+                .<ServiceStep>map(why -> new ServiceStep.Tell(
+                        true, "AddressNotShared", why + ". The Service keeps " + text(kept) + " for now"))
+                .or(() -> allocations.get(service.request().vip()) instanceof Allocation.Refused refused
+                                && !refused.addresses().containsAll(service.wishes())
+                        ? Optional.of(warning(refused, service, kept))
+                        : Optional.empty());
+    }
+
+    private static ServiceStep warning(Allocation.Refused refused, ObservedService service, List<Address> kept) {
+        return new ServiceStep.Tell(
+                true,
+                refused.why().reason(),
+                refused.message() + (kept.isEmpty() ? "" : "; the Service keeps " + text(kept) + " for now") + ". "
+                        + AllocationAdvice.of(refused.why(), service.request().vip()));
     }
 
     /** Addresses that no VIP has, and that none may be given. */
@@ -225,13 +260,7 @@ public final class ServicePlanner {
         // An operator that has just started has not heard from the agents yet.
         boolean passing = isWaitingForAgents(allocation) && !guard.patience().lasts("subnets");
         if (allocation instanceof Allocation.Refused refused && !passing) {
-            String kept = addresses.isEmpty() ? "" : "; the Service keeps " + text(addresses) + " for now";
-            steps.add(new ServiceStep.Tell(
-                    true,
-                    refused.why().reason(),
-                    refused.message() + kept + ". "
-                            + AllocationAdvice.of(
-                                    refused.why(), service.request().vip())));
+            steps.add(warning(refused, service, addresses));
         }
         if (vip == null) {
             steps.addAll(renumbered(service, addresses));

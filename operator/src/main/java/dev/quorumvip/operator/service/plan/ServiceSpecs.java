@@ -1,5 +1,7 @@
 package dev.quorumvip.operator.service.plan;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.Family;
 import dev.quorumvip.crd.HealthCheck;
 import dev.quorumvip.crd.HttpCheck;
 import dev.quorumvip.crd.HttpMethod;
@@ -9,13 +11,10 @@ import dev.quorumvip.crd.Preemption;
 import dev.quorumvip.crd.PreemptionPolicy;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPTemplate;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.Family;
 import dev.quorumvip.operator.service.observe.EgressSources;
 import dev.quorumvip.operator.service.observe.NodeView;
 import dev.quorumvip.operator.service.observe.ObservedService;
 import dev.quorumvip.operator.service.observe.ObservedVip;
-import dev.quorumvip.operator.service.observe.ResourceReader;
 import dev.quorumvip.operator.service.observe.ServicePolicy;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +84,7 @@ record ServiceSpecs(ServicePolicy policy, EgressSources egress, Sharing sharing,
         if (service.healthPort().isEmpty()) {
             return NODE;
         }
-        List<Address> agents = ResourceReader.addresses(nodes.agents().agents().stream()
+        List<Address> agents = Address.allValid(nodes.agents().agents().stream()
                 .map(sight -> sight.agent().host())
                 .toList());
         if (agents.isEmpty()) {

@@ -1,11 +1,12 @@
 package dev.quorumvip.operator.service.plan;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.ServiceAnnotations;
 import dev.quorumvip.operator.service.observe.MetadataKeys;
 import dev.quorumvip.operator.service.observe.NodeView;
 import dev.quorumvip.operator.service.observe.Observation;
 import dev.quorumvip.operator.service.observe.ObservedService;
 import dev.quorumvip.operator.service.observe.ObservedVip;
-import dev.quorumvip.operator.service.observe.ResourceReader;
 import dev.quorumvip.operator.service.observe.ServiceSnapshot;
 import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ public final class SettingWarnings {
     public static ServicePlanner.Plan amend(
             ServicePlanner.Plan plan, Observation observed, ServiceSnapshot sight, NodeView nodes) {
         Map<ServiceKey, List<ServiceStep>> events = new HashMap<>();
-        for (ObservedService service : observed.services()) {
+        for (ObservedService service : plan.services()) {
             if (service.wanted()) {
                 Stream<String> overridden = Stream.ofNullable(
                                 observed.vips().get(service.request().vip()))
@@ -96,7 +97,7 @@ public final class SettingWarnings {
     /** Requests that differ from what the Service has, and that the planner does not read. */
     private static Stream<String> overridden(ObservedService service, ObservedVip vip, ServiceSnapshot sight) {
         Map<String, String> requests = new TreeMap<>();
-        MetadataKeys.ADDRESSES_ELSEWHERE.stream()
+        ServiceAnnotations.ADDRESSES_ELSEWHERE.stream()
                 .filter(service.annotations()::containsKey)
                 .forEach(key -> requests.put(
                         "the annotation " + key, service.annotations().get(key)));
@@ -105,12 +106,12 @@ public final class SettingWarnings {
                 .filter(address -> service.annotations().containsKey(MetadataKeys.ADDRESSES))
                 .ifPresent(address -> requests.put("spec.loadBalancerIP", address));
         Stream<String> addresses = requests.entrySet().stream()
-                .filter(request -> ResourceReader.addresses(ResourceReader.split(request.getValue())).stream()
+                .filter(request -> Address.allValid(ServiceAnnotations.split(request.getValue())).stream()
                         .anyMatch(address -> !vip.addresses().contains(address)
                                 && !service.wishes().contains(address)))
                 .map(request -> request.getKey() + " is ignored. Remove it, or request the address with the annotation "
                         + MetadataKeys.ADDRESSES);
-        Stream<String> pools = MetadataKeys.POOL_ANYWHERE.stream()
+        Stream<String> pools = ServiceAnnotations.POOL_ANYWHERE.stream()
                 .filter(key -> service.request().pool().isEmpty()
                         && service.annotations().containsKey(key))
                 .filter(key -> !vip.pools()

@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service.plan;
 
-import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.operator.service.observe.Observation;
 import dev.quorumvip.operator.service.observe.ObservedPool;
 import dev.quorumvip.operator.service.observe.ObservedService;
@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Admits the Services of each group to their common VirtualIP, as far as they are compatible. Most groups have one Service. Of
- * two that are not compatible, the one stays that has not changed since it was admitted.
+ * two that are not compatible, the host's stays, so that a guest from another namespace cannot take a port from it. Otherwise
+ * the one stays that has not changed since it was admitted.
  */
 final class Sharing {
     private final Observation observed;
@@ -28,7 +29,8 @@ final class Sharing {
 
     Sharing(Observation observed) {
         this.observed = observed;
-        Comparator<ObservedService> byRight = Comparator.comparing((ObservedService service) -> !isUnchanged(service))
+        Comparator<ObservedService> byRight = Comparator.comparing(this::isGuest)
+                .thenComparing(service -> !isUnchanged(service))
                 .thenComparing(service -> !isAdmitted(service))
                 .thenComparing(service -> service.ingress().isEmpty())
                 .thenComparing(ObservedService.BY_AGE);
@@ -44,13 +46,16 @@ final class Sharing {
                             .findFirst()
                             .ifPresentOrElse(why -> refusals.put(service.key(), why), () -> group.add(service)));
             // A guest from another namespace never decides on the address or its nodes.
-            group.sort(Comparator.comparing(Sharing::isGuest).thenComparing(ObservedService.BY_AGE));
+            group.sort(Comparator.comparing(this::isGuest).thenComparing(ObservedService.BY_AGE));
             groups.put(vip, group);
         });
     }
 
-    private static boolean isGuest(ObservedService service) {
-        return !service.key().namespace().equals(service.owner().namespace());
+    private boolean isGuest(ObservedService service) {
+        return vip(service)
+                .map(vip -> vip.isGuest(service.key()))
+                .orElseGet(
+                        () -> !service.key().namespace().equals(service.owner().namespace()));
     }
 
     private Optional<ObservedVip> vip(ObservedService service) {
@@ -103,7 +108,7 @@ final class Sharing {
 
     /** The Service whose request counts for each group. */
     List<ObservedService> speakers() {
-        Comparator<ObservedService> order = Comparator.comparing(Sharing::isGuest)
+        Comparator<ObservedService> order = Comparator.comparing(this::isGuest)
                 .thenComparing(service -> !requestsAnotherAddress(service))
                 .thenComparing(service -> -service.request().families().size())
                 .thenComparing(service -> service.request().wished().isEmpty())

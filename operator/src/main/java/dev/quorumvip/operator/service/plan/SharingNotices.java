@@ -19,7 +19,7 @@ public final class SharingNotices {
     public static ServicePlanner.Plan amend(ServicePlanner.Plan plan, Observation observed, NodeView nodes) {
         Map<ServiceKey, List<ServiceStep>> events = new HashMap<>();
         Map<ServiceKey, ObservedService> firstOfKey = new HashMap<>();
-        for (ObservedService service : observed.services().stream()
+        for (ObservedService service : plan.services().stream()
                 .filter(ObservedService::wanted)
                 .sorted(ObservedService.BY_AGE)
                 .toList()) {

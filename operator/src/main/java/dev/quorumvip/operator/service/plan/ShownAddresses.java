@@ -1,8 +1,8 @@
 package dev.quorumvip.operator.service.plan;
 
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AllocationPlanner;
-import dev.quorumvip.operator.allocation.Claim;
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AllocationPlanner;
+import dev.quorumvip.allocation.Claim;
 import dev.quorumvip.operator.service.observe.Observation;
 import dev.quorumvip.operator.service.observe.ObservedService;
 import dev.quorumvip.operator.service.observe.ObservedVip;

@@ -1,16 +1,16 @@
 package dev.quorumvip.operator.service.plan;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.crd.NodeExpression;
 import dev.quorumvip.crd.NoneHealthyPolicy;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPTemplate;
-import dev.quorumvip.operator.allocation.AddressRange;
 import dev.quorumvip.operator.service.observe.NodeView;
 import dev.quorumvip.operator.service.observe.ObservedService;
 import dev.quorumvip.operator.service.observe.ObservedVip;
-import dev.quorumvip.operator.service.observe.ResourceReader;
 import dev.quorumvip.operator.vip.Exclusions;
 import java.util.List;
 import java.util.Map;
@@ -126,8 +126,8 @@ public record TemplateGuard(NodeView nodes, Debouncer patience) {
                 || nodes.subnets().apply(node).values().stream()
                         .flatMap(List::stream)
                         .map(AddressRange::network)
-                        .anyMatch(subnet -> ResourceReader.addresses(spec.addresses()).stream()
-                                .anyMatch(subnet::contains));
+                        .anyMatch(subnet ->
+                                Address.allValid(spec.addresses()).stream().anyMatch(subnet::contains));
     }
 
     private static Pattern glob(String name) {

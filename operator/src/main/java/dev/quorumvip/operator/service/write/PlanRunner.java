@@ -1,11 +1,11 @@
 package dev.quorumvip.operator.service.write;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.PoolUse;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPSpec;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.runtime.Reason;

@@ -4,12 +4,12 @@ import static dev.quorumvip.crd.ConditionType.ACCEPTED;
 import static dev.quorumvip.crd.ConditionType.ADDRESSES_AVAILABLE;
 import static dev.quorumvip.crd.ConditionType.OVERLAPPING;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressHistory;
+import dev.quorumvip.allocation.Family;
+import dev.quorumvip.allocation.PoolUse;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressHistory;
-import dev.quorumvip.operator.allocation.Family;
-import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.service.observe.ObservedPool;
 import dev.quorumvip.operator.vip.Conditions;
 import dev.quorumvip.operator.vip.Conditions.Word;

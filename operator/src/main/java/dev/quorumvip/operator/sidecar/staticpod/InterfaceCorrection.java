@@ -1,14 +1,14 @@
 package dev.quorumvip.operator.sidecar.staticpod;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.operator.agents.AgentApi;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressRange;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

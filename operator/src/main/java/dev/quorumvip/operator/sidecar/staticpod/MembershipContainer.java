@@ -1,10 +1,10 @@
 package dev.quorumvip.operator.sidecar.staticpod;
 
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.files.StaticPodState;
 import dev.quorumvip.files.WholeFile;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
-import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.runtime.Reason;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
 import dev.quorumvip.operator.sidecar.data.AgentData;

@@ -1,7 +1,7 @@
 package dev.quorumvip.operator.sidecar.staticpod;
 
+import dev.quorumvip.allocation.Address;
 import dev.quorumvip.files.WholeFile;
-import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;

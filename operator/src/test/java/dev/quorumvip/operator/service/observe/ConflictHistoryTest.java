@@ -2,7 +2,7 @@ package dev.quorumvip.operator.service.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.allocation.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.quorumvip.operator.service.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.allocation.Refusal;
 import dev.quorumvip.crd.VirtualIPPool;
-import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.service.observe.MetadataKeys;
 import dev.quorumvip.operator.service.observe.ResourceReader;

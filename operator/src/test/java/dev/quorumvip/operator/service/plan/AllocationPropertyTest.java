@@ -2,13 +2,13 @@ package dev.quorumvip.operator.service.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressHistory;
+import dev.quorumvip.allocation.AddressRange;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolSpec;
 import dev.quorumvip.crd.VirtualIPTemplate;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressHistory;
-import dev.quorumvip.operator.allocation.AddressRange;
 import dev.quorumvip.operator.service.observe.MetadataKeys;
 import dev.quorumvip.operator.service.observe.ObservedVip;
 import dev.quorumvip.operator.service.observe.ResourceReader;
@@ -142,7 +142,7 @@ class AllocationPropertyTest {
     /** The Service that shows each address. Fails if there are two. */
     private Map<Address, ServiceKey> shown() {
         Map<Address, ServiceKey> shown = new HashMap<>();
-        cluster.services.forEach((key, service) -> ResourceReader.addresses(ResourceReader.ingress(service))
+        cluster.services.forEach((key, service) -> Address.allValid(ResourceReader.ingress(service))
                 .forEach(address -> assertThat(shown.put(address, key))
                         .as("also shows %s", address)
                         .isNull()));
@@ -186,9 +186,7 @@ class AllocationPropertyTest {
         shown().forEach((address, service) -> assertThat(shown.putIfAbsent(address, service))
                 .as("who showed %s before", address)
                 .isIn(null, service));
-        cluster.vips.forEach((name, vip) -> ResourceReader.addresses(
-                        vip.getSpec().addresses())
-                .stream()
+        cluster.vips.forEach((name, vip) -> Address.allValid(vip.getSpec().addresses()).stream()
                 .filter(shown::containsKey)
                 .forEach(address -> assertThat(name)
                         .as("the VirtualIP with %s", address)
@@ -246,7 +244,7 @@ class AllocationPropertyTest {
     private List<Working> working() {
         List<Working> all = new ArrayList<>();
         cluster.services.forEach((key, service) -> vip(key).filter(vip -> !vip.leaving())
-                .ifPresent(vip -> ResourceReader.addresses(ResourceReader.ingress(service)).stream()
+                .ifPresent(vip -> Address.allValid(ResourceReader.ingress(service)).stream()
                         .filter(vip.addresses()::contains)
                         .forEach(address ->
                                 all.add(new Working(key, address, vip.claim().pool(address))))));

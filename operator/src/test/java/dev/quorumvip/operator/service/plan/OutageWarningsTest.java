@@ -2,11 +2,11 @@ package dev.quorumvip.operator.service.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.allocation.AddressHistory;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.Samples;
-import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
 import dev.quorumvip.operator.service.observe.NodeView;
@@ -48,7 +48,7 @@ class OutageWarningsTest {
         ServiceSnapshot sight =
                 new ServiceSnapshot(Map.of(WEB, service), Map.of(), Map.of(WEB.vip(), vip), Map.of(), Map.of());
         ServicePlanner.Plan plan = warnings.amend(
-                new ServicePlanner.Plan(Map.of(), Map.of(), AddressHistory.NONE),
+                new ServicePlanner.Plan(Map.of(), Map.of(), AddressHistory.NONE, List.of()),
                 Observation.of(sight, new ServicePolicy(false, false, false)).services(),
                 sight,
                 new NodeView(view, key -> Set.of(), Set.of(), node -> Map.of()));

@@ -2,6 +2,10 @@ package dev.quorumvip.operator.service.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressHistory;
+import dev.quorumvip.allocation.Claim;
+import dev.quorumvip.allocation.Refusal;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipState;
@@ -14,10 +18,6 @@ import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.Samples;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressHistory;
-import dev.quorumvip.operator.allocation.Claim;
-import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.service.observe.EgressSources;
 import dev.quorumvip.operator.service.observe.ExternalAddresses;
@@ -636,7 +636,7 @@ class ServicePlannerTest {
                 .containsExactly(new ServiceStep.Tell(
                         true,
                         "AddressNotShared",
-                        "the Service 'other' already uses port 53/UDP of the shared address. "
+                        "this Service cannot share the address of the Service 'other': they need different ports, but both use 53/UDP. "
                                 + AllocationAdvice.NOT_SHARED));
 
         String deleted = HELD + SHARED + ", deletionTimestamp: \"2026-01-01T12:00:00Z\"";

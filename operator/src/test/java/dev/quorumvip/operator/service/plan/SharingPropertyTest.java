@@ -39,6 +39,8 @@ class SharingPropertyTest extends ServiceScenario {
             ServiceKey key = new ServiceKey("team-" + random.nextInt(2), "service-" + random.nextInt(3));
             Map<ServiceKey, List<String>> others = shown();
             others.keySet().removeIf(other -> other.equals(key) || mayBeRenumbered(other) || isGuestOf(key, other));
+            boolean served = shown().containsKey(key);
+            Object request = Optional.ofNullable(cluster.services.get(key)).map(SharingPropertyTest::withoutWish);
             String edit = "edit " + i + " of " + key + ": " + edit(key);
             for (int passes = random.nextInt(4); passes > 0; passes--) {
                 cluster.pass(() -> random.nextInt(4) > 0);
@@ -49,6 +51,11 @@ class SharingPropertyTest extends ServiceScenario {
             settle();
             others.keySet().removeIf(this::mayBeRenumbered);
             others.forEach((other, addresses) -> assertThat(shown()).as(edit).containsEntry(other, addresses));
+            if (served
+                    && request.equals(
+                            Optional.ofNullable(cluster.services.get(key)).map(SharingPropertyTest::withoutWish))) {
+                assertThat(shown()).as(edit).containsKey(key);
+            }
             assertSharingIsValid(edit, across);
         }
     }
@@ -69,9 +76,11 @@ class SharingPropertyTest extends ServiceScenario {
                                 && !annotation(other, MetadataKeys.ADDRESSES).isEmpty());
     }
 
-    /** The owner of an address can end the sharing with another namespace, by changing its key. */
+    /** A host can end the sharing with another namespace, by changing its key or by using the guest's port. */
     private boolean isGuestOf(ServiceKey host, ServiceKey guest) {
-        return !host.namespace().equals(guest.namespace()) && Objects.equals(shown().get(host), shown().get(guest));
+        return cluster.vips.values().stream()
+                .map(ResourceReader::of)
+                .anyMatch(vip -> vip.users().contains(guest) && vip.isGuest(guest) && !vip.isGuest(host));
     }
 
     private String edit(ServiceKey key) {
@@ -127,6 +136,10 @@ class SharingPropertyTest extends ServiceScenario {
         cluster.services.forEach((key, service) -> shown.put(key, ResourceReader.ingress(service)));
         shown.values().removeIf(List::isEmpty);
         return shown;
+    }
+
+    private static String withoutWish(Service service) {
+        return annotation(service, MetadataKeys.SHARING_KEY) + port(service);
     }
 
     private static int port(Service service) {

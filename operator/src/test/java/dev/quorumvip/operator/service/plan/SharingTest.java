@@ -7,11 +7,13 @@ import dev.quorumvip.operator.service.observe.MetadataKeys;
 import dev.quorumvip.operator.service.observe.ServicePolicy;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SharingTest extends ServiceScenario {
@@ -145,6 +147,66 @@ class SharingTest extends ServiceScenario {
         service("c/stranger", 443, request + ", " + MetadataKeys.ASSIGNED + ": " + FIRST);
         assertThat(settle()).containsExactly(FIRST, FIRST, "");
         assertThat(onlySpec().ports()).containsExactly("53/TCP", "80/TCP");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.2, AddressTaken", "198.51.100.1, AddressOutsidePools", "192.0.2.5, AddressNotShared"})
+    void aServiceKeepsTheSharedAddressUntilItCanHaveTheOneThatItRequests(String wish, String reason) {
+        annotate(service("a/s1", 53, KEY), MetadataKeys.ADDRESSES, FIRST);
+        Service leaving = service("a/s2", 80, KEY);
+        service("a/s3", 80, "quorumvip.io/addresses: " + SECOND);
+        service("a/s4", 80, METALLB + ", metallb.io/loadBalancerIPs: 192.0.2.5");
+        assertThat(settle()).containsExactly(FIRST, FIRST, SECOND, "192.0.2.5");
+
+        annotate(leaving, MetadataKeys.ADDRESSES, wish);
+        assertThat(settle()).containsExactly(FIRST, FIRST, SECOND, "192.0.2.5");
+        assertEvent(reason, "keeps " + FIRST + " for now");
+        assertThat(cluster.vips.values()).anyMatch(vip -> vip.getSpec().ports().equals(List.of("53/TCP", "80/TCP")));
+
+        annotate(leaving, MetadataKeys.ADDRESSES, "192.0.2.9");
+        assertThat(settle()).containsExactly(FIRST, "192.0.2.9", SECOND, "192.0.2.5");
+    }
+
+    @Test
+    void aGuestGivesUpAPortThatItsHostNeedsLater() {
+        pool("lan", "addresses: [192.0.2.0/24], shareAcrossNamespaces: true");
+        Service host = service("a/host", 53, KEY);
+        settle();
+        service("b/guest", 80, KEY + ", quorumvip.io/addresses: " + FIRST);
+        service("c/guest", 443, KEY + ", quorumvip.io/addresses: " + FIRST);
+        assertThat(settle()).containsExactly(FIRST, FIRST, FIRST);
+
+        host.getSpec().getPorts().getFirst().setPort(80);
+        assertThat(settle()).containsExactly(FIRST, "", FIRST);
+        service("a/later", 443, KEY);
+        assertThat(settle()).containsExactly(FIRST, FIRST, "", "");
+    }
+
+    @Test
+    void aFormerHostReturnsAsAGuest() {
+        pool("lan", "addresses: [192.0.2.0/24], shareAcrossNamespaces: true");
+        Service host = service("a/s1", 53, KEY);
+        settle();
+        service("b/s2", 80, KEY + ", quorumvip.io/addresses: " + FIRST);
+        settle();
+        host.getMetadata().setDeletionTimestamp(Instant.EPOCH.toString());
+        settle();
+
+        Service returned = service("a/s1", 53, KEY + ", quorumvip.io/addresses: " + FIRST);
+        assertThat(settle()).containsExactly(FIRST, FIRST);
+        returned.getSpec().getPorts().getFirst().setPort(80);
+        assertThat(settle()).containsExactly("", FIRST);
+    }
+
+    @Test
+    void thePoolsOfAnImportAdmitNoFurtherNamespace() {
+        pool(
+                "shared-a",
+                "addresses: [192.0.2.7/32], serviceNamespaces: [a, b], shareAcrossNamespaces: true, priority: 1, autoAssign: false");
+        service("a/s1", 53, METALLB, "192.0.2.7");
+        service("b/s2", 80, METALLB, "192.0.2.7");
+        service("c/s3", 443, METALLB + ", metallb.io/loadBalancerIPs: 192.0.2.7");
+        assertThat(settle()).containsExactly("192.0.2.7", "192.0.2.7", "");
     }
 
     @Test

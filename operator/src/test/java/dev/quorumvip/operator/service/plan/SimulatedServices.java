@@ -1,12 +1,12 @@
 package dev.quorumvip.operator.service.plan;
 
+import dev.quorumvip.allocation.Address;
+import dev.quorumvip.allocation.AddressHistory;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.Samples;
-import dev.quorumvip.operator.allocation.Address;
-import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.service.observe.EgressSources;
 import dev.quorumvip.operator.service.observe.ExternalAddresses;
@@ -94,7 +94,7 @@ final class SimulatedServices {
             VirtualIPPool pool = Objects.requireNonNull(pools.get(name));
             pool.setStatus(PoolStatuses.of(pool, ResourceReader.of(pool), use, history.of(name), Instant.EPOCH));
         });
-        ServicePlanner.Plan amended = backups.amend(plan, observed.services(), sight, Instant.MAX.minusSeconds(3_600));
+        ServicePlanner.Plan amended = backups.amend(plan, plan.services(), sight, Instant.MAX.minusSeconds(3_600));
         Map<ServiceKey, List<ServiceStep>> steps = SharingNotices.amend(
                         SettingWarnings.amend(amended, observed, sight, nodes), observed, nodes)
                 .steps();
@@ -156,8 +156,7 @@ final class SimulatedServices {
     void serve() {
         vips.values().removeIf(vip -> vip.getMetadata().getDeletionTimestamp() != null);
         for (VirtualIP vip : new ArrayList<>(vips.values())) {
-            boolean conflict =
-                    ResourceReader.addresses(vip.getSpec().addresses()).contains(FOREIGN);
+            boolean conflict = Address.allValid(vip.getSpec().addresses()).contains(FOREIGN);
             if (conflict) {
                 conflicts = Map.of(FOREIGN, new ExternalAddresses.Conflict("02:00:00:00:00:09", true));
             }

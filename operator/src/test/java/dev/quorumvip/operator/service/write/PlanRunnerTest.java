@@ -2,8 +2,8 @@ package dev.quorumvip.operator.service.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.allocation.AddressHistory;
 import dev.quorumvip.operator.PatientClient;
-import dev.quorumvip.operator.allocation.AddressHistory;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.service.observe.MetadataKeys;
 import dev.quorumvip.operator.service.observe.ResourceReader;
@@ -72,7 +72,7 @@ class PlanRunnerTest {
                 .collect(Collectors.toMap(key -> key, key -> List.of()));
 
         runner.run(
-                new ServicePlanner.Plan(steps, Map.of(), AddressHistory.NONE),
+                new ServicePlanner.Plan(steps, Map.of(), AddressHistory.NONE, List.of()),
                 new ServiceSnapshot(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
 
         assertThat(progress).hasValue(MANY);
@@ -124,7 +124,7 @@ class PlanRunnerTest {
         ServiceKey key = ResourceReader.key(known);
         int before = server.getRequestCount();
         runner.run(
-                new ServicePlanner.Plan(Map.of(key, List.of(step)), Map.of(), AddressHistory.NONE),
+                new ServicePlanner.Plan(Map.of(key, List.of(step)), Map.of(), AddressHistory.NONE, List.of()),
                 new ServiceSnapshot(Map.of(key, known), Map.of(), Map.of(), Map.of(), Map.of()));
         return server.getRequestCount() - before;
     }

@@ -2,7 +2,7 @@ package dev.quorumvip.operator.sidecar.staticpod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.operator.allocation.Address;
+import dev.quorumvip.allocation.Address;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,6 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
+
+import java.util.List;
 
 /** IPv4 or IPv6. */
 public enum Family {
@@ -11,6 +13,15 @@ public enum Family {
     Family(String text, int bits) {
         this.text = text;
         this.bits = bits;
+    }
+
+    /** The families in a Service's {@code spec.ipFamilies}. */
+    public static List<Family> ofService(List<String> names) {
+        return names.isEmpty()
+                ? List.of(IPV4)
+                : names.stream()
+                        .map(name -> name.equals(IPV6.text) ? IPV6 : IPV4)
+                        .toList();
     }
 
     /** How many bits an address has. */

@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import java.time.Instant;
 import java.util.List;
@@ -36,6 +36,18 @@ public record AllocationRequest(
         wished = List.copyOf(wished);
         shown = List.copyOf(shown);
         remembered = List.copyOf(remembered);
+    }
+
+    /** Whether it requests this pool, or none. */
+    boolean accepts(Pool candidate) {
+        return pool.map(candidate.name()::equals).orElse(true);
+    }
+
+    /** A request for the addresses that it shows. */
+    public AllocationRequest forShown() {
+        List<String> own = shown.stream().map(Address::toString).toList();
+        return new AllocationRequest(
+                vip, namespace, labels, families, allFamilies, own, Optional.empty(), shown, remembered, since);
     }
 
     /** The same request for another VirtualIP. */

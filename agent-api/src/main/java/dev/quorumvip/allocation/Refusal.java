@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 /** Why a Service does not have the address that its request and the pools call for. */
 public enum Refusal {

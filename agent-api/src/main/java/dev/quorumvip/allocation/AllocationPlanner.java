@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class AllocationPlanner {
         this.reserved = reserved;
         this.history = history.with(pools, inUse(claims, List.of()));
         this.pools = pools.stream().sorted(Pool.ORDER).toList();
-        this.assigning = this.pools.stream().map(pool -> pool.yieldingTo(pools)).toList();
+        this.assigning = Pool.assigning(pools);
         List<Claim> byRight = claims.stream().sorted(Claim.BY_RIGHT).toList();
         byRight.forEach(claim -> this.claims.put(claim.vip(), claim));
         byRight.forEach(claim -> claim.told().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
@@ -251,7 +251,7 @@ public final class AllocationPlanner {
     private Optional<Pool> home(Address address, AllocationRequest request) {
         String name = poolBefore(address, request);
         return pools.stream()
-                .filter(pool -> working.contains(address) && pool.name().equals(name) && isMeant(pool, request))
+                .filter(pool -> working.contains(address) && pool.name().equals(name) && request.accepts(pool))
                 .findFirst();
     }
 
@@ -300,16 +300,12 @@ public final class AllocationPlanner {
     }
 
     private static Stream<Pool> offering(List<Pool> pools, Address address, AllocationRequest request) {
-        return pools.stream().filter(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address));
+        return pools.stream().filter(pool -> pool.offers(address, request));
     }
 
     /** Whether the Service gives up the address by requesting a different pool. */
     private boolean isLeft(Address address, AllocationRequest request) {
-        return pools.stream().anyMatch(pool -> !isMeant(pool, request) && pool.contains(address));
-    }
-
-    private static boolean isMeant(Pool pool, AllocationRequest request) {
-        return request.pool().isEmpty() || request.pool().get().equals(pool.name());
+        return pools.stream().anyMatch(pool -> !request.accepts(pool) && pool.contains(address));
     }
 
     private static Optional<Address> first(List<Address> addresses, Family family, Predicate<Address> which) {
@@ -356,7 +352,7 @@ public final class AllocationPlanner {
             refuseUnlessItMayUse(request);
             Optional<Pool> others = assigning.stream()
                     .filter(pool -> pool.contains(address)
-                            && (isMeant(pool, request) || fits(request).test(address)))
+                            && (request.accepts(pool) || fits(request).test(address)))
                     .findFirst();
             throw others.isPresent()
                     ? new RefusedException(
@@ -392,7 +388,7 @@ public final class AllocationPlanner {
     private List<Pool> candidates(AllocationRequest request) throws RefusedException {
         refuseUnlessItMayUse(request);
         return assigning.stream()
-                .filter(pool -> isMeant(pool, request) && pool.isFor(request))
+                .filter(pool -> request.accepts(pool) && pool.isFor(request))
                 .filter(pool -> pool.autoAssign() || request.pool().isPresent())
                 // Takes both addresses of a Service from one pool if possible.
                 .sorted(Comparator.comparing(pool -> !pool.covers(request.families())))

@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import java.util.List;
 

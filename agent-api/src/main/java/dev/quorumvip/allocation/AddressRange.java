@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import dev.quorumvip.api.Cidr;
 import java.math.BigInteger;
@@ -73,6 +73,11 @@ public record AddressRange(Address first, Address last) {
         }
         boolean broadcast = all.first().family() == Family.IPV4;
         return new AddressRange(all.first().next(), broadcast ? all.last().plus(BigInteger.ONE.negate()) : all.last());
+    }
+
+    /** Whether a pool may contain the address. */
+    public static boolean isServable(Address address) {
+        return UNSERVABLE.stream().noneMatch(range -> range.contains(address));
     }
 
     /** Whether the address is one of them. */

@@ -1,17 +1,21 @@
 package dev.quorumvip.cli.loadbalancer;
 
-import java.net.InetAddress;
+import dev.quorumvip.allocation.AddressRange;
+import dev.quorumvip.allocation.Pool;
+import dev.quorumvip.allocation.PoolAccess;
+import dev.quorumvip.api.Cidr;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A {@code VirtualIPPool} that is being drafted. The fields are those of its spec, with their defaults. */
-final class Pool {
+final class PoolDraft {
     /** The longest list of addresses or namespaces that the resource accepts. */
     static final int MOST_ENTRIES = 64;
 
     final String name;
-    final List<PoolEntry> addresses;
+    final List<String> addresses;
     final Map<String, Object> template = new LinkedHashMap<>();
     boolean autoAssign = true;
     List<String> serviceNamespaces = List.of();
@@ -21,41 +25,43 @@ final class Pool {
     int priority;
     boolean shareAcrossNamespaces;
 
-    Pool(String name, List<PoolEntry> addresses) {
+    PoolDraft(String name, List<String> addresses) {
         this.name = name;
         this.addresses = addresses;
     }
 
-    boolean contains(InetAddress ip) {
-        return addresses.stream().anyMatch(entry -> entry.contains(ip));
+    /**
+     * A CIDR or range in the form that a pool accepts. MetalLB and kube-vip also accept host bits, and spaces.
+     *
+     * @throws IllegalArgumentException with a sentence for users
+     */
+    static String entry(String given) {
+        boolean isRange = given.contains("-");
+        String text = isRange
+                ? given.replaceAll("\\s", "")
+                : Cidr.parse(given.strip()).network().toString();
+        AddressRange range = AddressRange.parse(text);
+        return isRange ? range.first() + "-" + range.last() : text;
     }
 
-    /** Whether a Service can request the address from this pool. Where pools overlap, the narrower range has it. */
-    boolean assigns(InetAddress ip, List<Pool> all) {
-        return addresses.stream()
-                .filter(entry -> entry.contains(ip))
-                .anyMatch(entry -> all.stream()
-                        .flatMap(pool -> pool.addresses.stream())
-                        .noneMatch(other -> other.contains(ip) && other.isNarrowerThan(entry)));
-    }
-
-    /** Whether the pool selects the Service's namespace by its name or its labels. */
-    boolean selectsNamespaceOf(Service service) {
-        return serviceNamespaces.contains(service.namespace())
-                || (!namespaceSelector.isEmpty()
-                        && service.namespaceLabels().entrySet().containsAll(namespaceSelector.entrySet()));
-    }
-
-    /** @param confined whether a pool confines the Service's namespace */
-    boolean admits(Service service, boolean confined) {
-        boolean forAll = serviceNamespaces.isEmpty() && namespaceSelector.isEmpty();
-        return (forAll ? !confined : selectsNamespaceOf(service))
-                && service.resource().labels().entrySet().containsAll(serviceSelector.entrySet());
+    /** The pool as the operator will read it. */
+    Pool pool() {
+        return Pool.of(
+                name,
+                addresses,
+                autoAssign,
+                priority,
+                new PoolAccess(
+                        Set.copyOf(serviceNamespaces),
+                        namespaceSelector,
+                        confineNamespaces,
+                        serviceSelector,
+                        shareAcrossNamespaces));
     }
 
     Map<String, Object> manifest() {
         Map<String, Object> spec = new LinkedHashMap<>();
-        spec.put("addresses", addresses.stream().map(PoolEntry::text).toList());
+        spec.put("addresses", addresses);
         spec.put("serviceNamespaces", serviceNamespaces);
         spec.put("namespaceSelector", namespaceSelector);
         spec.put("confineNamespaces", confineNamespaces);

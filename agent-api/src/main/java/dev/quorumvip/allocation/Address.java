@@ -1,11 +1,13 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.IpText;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * An IP address that can be counted on from.
@@ -32,6 +34,19 @@ public record Address(Family family, BigInteger value) implements Comparable<Add
     /** The address of a text such as {@code 192.0.2.5/24}. */
     public static Address ofCidr(String text) {
         return parse(text.replaceFirst("/.*", ""));
+    }
+
+    /** With or without a prefix. Other texts are left out, such as a host name in a Service's status. */
+    public static List<Address> allValid(List<String> texts) {
+        List<Address> addresses = new ArrayList<>();
+        for (String text : texts) {
+            try {
+                addresses.add(ofCidr(text));
+            } catch (IllegalArgumentException e) {
+                // No Service can have it.
+            }
+        }
+        return addresses;
     }
 
     Address plus(BigInteger steps) {

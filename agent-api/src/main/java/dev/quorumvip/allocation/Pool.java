@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.allocation;
+package dev.quorumvip.allocation;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,6 +60,16 @@ public record Pool(
 
     boolean assignsAutomatically(Address address) {
         return ranges.stream().anyMatch(range -> range.contains(address));
+    }
+
+    /** Whether the Service may have this address from this pool. */
+    public boolean offers(Address address, AllocationRequest request) {
+        return request.accepts(this) && isFor(request) && contains(address);
+    }
+
+    /** The pools in the order of their use, each with only the addresses that it may assign. */
+    public static List<Pool> assigning(Collection<Pool> pools) {
+        return pools.stream().sorted(ORDER).map(pool -> pool.yieldingTo(pools)).toList();
     }
 
     /** This pool without the addresses that another pool has in a narrower range. */
