@@ -75,6 +75,21 @@ spec:
           spec:
             description: "The desired state of the virtual IP."
             properties:
+              addressInterfaces:
+                additionalProperties:
+                  maxLength: 15
+                  minLength: 1
+                  type: "string"
+                description: "An interface name or pattern for single addresses, such\
+                  \ as {203.0.113.1: eth1}. For those addresses, it overrides interface\
+                  \ and interfaceBySubnet."
+                maxProperties: 64
+                type: "object"
+                x-kubernetes-validations:
+                - message: "each value must be a Linux interface name of 1 to 15 characters\
+                    \ without '/', ':' or spaces; the wildcards '*' and '?' are allowed"
+                  rule: "self.all(a, self[a].matches('^[!-.0-9;-~]+$') && self[a]\
+                    \ != '.' && self[a] != '..')"
               addresses:
                 description: "A list of 1 to 64 addresses with their prefix lengths,\
                   \ such as 192.0.2.5/24 or 2001:db8::5/64. All addresses are always\
@@ -961,7 +976,8 @@ spec:
                   \ confirmed."
                 properties:
                   interface:
-                    description: "The interface to which the virtual IP is bound."
+                    description: "The interface to which the virtual IP is bound.\
+                      \ Several are separated by commas."
                     type: "string"
                   mac:
                     description: "The MAC address of the interface."

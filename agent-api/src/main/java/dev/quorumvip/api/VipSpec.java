@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     the address becomes a /32 or /128.
  * @param interfaceName An interface name, or a pattern with * and ?. By default, each node uses its own default interface.
  * @param interfaceBySubnet If true, each address is added to the interface that already has an address in the same subnet.
+ * @param addressInterfaces An interface name or pattern for single addresses, such as {"203.0.113.1": "eth1"}. It overrides
+ *     interface and interfaceBySubnet for those addresses. Requires feature level 6.
  * @param nodeSelector Labels that a node must have to hold the virtual IP.
  * @param priorities Priorities by node name. The node with the highest priority is preferred. Nodes that are not listed have
  *     priority 100. A node name is a lower-case DNS subdomain (RFC 1123).
@@ -57,6 +59,7 @@ public record VipSpec(
         @Nullable List<String> addresses,
         @JsonProperty("interface") @Nullable String interfaceName,
         @Nullable Boolean interfaceBySubnet,
+        @Nullable Map<String, String> addressInterfaces,
         @Nullable Map<String, String> nodeSelector,
         @Nullable Map<String, @Schema(min = 0, max = 1000) Integer> priorities,
         @Nullable PreemptionSpec preemption,
@@ -99,6 +102,8 @@ public record VipSpec(
         addresses = addresses == null ? null : List.copyOf(addresses);
         healthChecks = healthChecks == null ? null : List.copyOf(healthChecks);
         ports = ports == null ? null : List.copyOf(ports);
+        addressInterfaces =
+                addressInterfaces == null ? null : Collections.unmodifiableMap(new TreeMap<>(addressInterfaces));
         nodeSelector = nodeSelector == null ? null : Collections.unmodifiableMap(new TreeMap<>(nodeSelector));
         priorities = priorities == null ? null : Collections.unmodifiableMap(new TreeMap<>(priorities));
     }
@@ -114,6 +119,7 @@ public record VipSpec(
         private @Nullable List<String> addresses;
         private @Nullable String interfaceName;
         private @Nullable Boolean interfaceBySubnet;
+        private @Nullable Map<String, String> addressInterfaces;
         private @Nullable Map<String, String> nodeSelector;
         private @Nullable Map<String, Integer> priorities;
         private @Nullable PreemptionSpec preemption;
@@ -155,6 +161,11 @@ public record VipSpec(
 
         public Builder interfaceBySubnet(@Nullable Boolean value) {
             interfaceBySubnet = value;
+            return this;
+        }
+
+        public Builder addressInterfaces(@Nullable Map<String, String> value) {
+            addressInterfaces = value;
             return this;
         }
 
@@ -269,6 +280,7 @@ public record VipSpec(
                     addresses,
                     interfaceName,
                     interfaceBySubnet,
+                    addressInterfaces,
                     nodeSelector,
                     priorities,
                     preemption,

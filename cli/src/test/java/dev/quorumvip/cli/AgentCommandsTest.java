@@ -178,6 +178,7 @@ class AgentCommandsTest {
                         List.of("10.0.0.5/24", "10.0.0.6/24"),
                         null,
                         true,
+                        null,
                         Map.of("zone", "a"),
                         Map.of("n1", 150, "n2", 120),
                         new PreemptionSpec("delayed", "30s"),

@@ -12,7 +12,9 @@ public record HolderStatus(
         @JsonPropertyDescription("The name of the node.") @Required
         String node,
 
-        @JsonPropertyDescription("The interface to which the virtual IP is bound.") @JsonProperty("interface") @Nullable
+        @JsonPropertyDescription("The interface to which the virtual IP is bound. Several are separated by commas.")
+        @JsonProperty("interface")
+        @Nullable
         String interfaceName,
 
         @JsonPropertyDescription("The MAC address of the interface.") @Nullable

@@ -3,6 +3,8 @@ package dev.quorumvip.crd;
 /** Rules for fields that a virtual IP has, and that a pool hands on to those it gives addresses to. */
 final class SpecRules {
     static final String INTERFACE = "self.matches('^[!-.0-9;-~]+$') && self != '.' && self != '..'";
+    static final String INTERFACES =
+            "self.all(a, self[a].matches('^[!-.0-9;-~]+$') && self[a] != '.' && self[a] != '..')";
     static final String INTERFACE_SAYS =
             "must be a Linux interface name of 1 to 15 characters without '/', ':' or spaces; the wildcards '*' and '?' are allowed";
     static final String GATEWAY = "self.split(',').all(a, isIP(a))"

@@ -65,6 +65,14 @@ public record VirtualIPSpec(
         @Default("false")
         Boolean interfaceBySubnet,
 
+        @JsonPropertyDescription(
+                "An interface name or pattern for single addresses, such as {203.0.113.1: eth1}. For those addresses, it"
+                        + " overrides interface and interfaceBySubnet.")
+        @Size(max = 64)
+        @ValidationRule(value = SpecRules.INTERFACES, message = "each value " + SpecRules.INTERFACE_SAYS)
+        @Nullable
+        Map<String, @Size(min = 1, max = 15) String> addressInterfaces,
+
         @JsonPropertyDescription("The labels that a node must have to hold the virtual IP.")
         @Size(max = 16)
         @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
@@ -191,6 +199,8 @@ public record VirtualIPSpec(
     public VirtualIPSpec {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
         interfaceBySubnet = interfaceBySubnet != null && interfaceBySubnet;
+        addressInterfaces =
+                addressInterfaces == null ? null : Collections.unmodifiableMap(new TreeMap<>(addressInterfaces));
         nodeSelector = nodeSelector == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(nodeSelector));
         nodeExpressions = nodeExpressions == null ? List.of() : List.copyOf(nodeExpressions);
         preferredNodes = preferredNodes == null ? List.of() : List.copyOf(preferredNodes);

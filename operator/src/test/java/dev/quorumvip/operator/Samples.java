@@ -119,6 +119,7 @@ public final class Samples {
                 List.of("192.0.2.5/24"),
                 null,
                 false,
+                null,
                 selector,
                 Map.of(),
                 null,

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * A VIP that this node has on an interface.
  *
  * @param ips its addresses: all of them are on the interface, or none
- * @param places the interface of each address. They differ only if interfaces are chosen by subnet
+ * @param places the interface of each address
  * @param boundAtNanos when it was bound, as a clock reading
  * @param boundAtMillis the same as wall-clock time, for display only
  */
@@ -89,7 +89,10 @@ public record HeldVip(
     }
 
     /** What a renewal says about this VIP. */
-    public Message.Holding holding() {
-        return new Message.Holding(vip().grant(), link().mac().bits(), link().name(), boundAtMillis());
+    public List<Message.Holding> holdings() {
+        return links().stream()
+                .map(link -> new Message.Holding(vip.grant(), link.mac().bits(), link.name(), boundAtMillis))
+                .sorted(Message.Holding.ORDER)
+                .toList();
     }
 }

@@ -248,10 +248,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
             where = VipState.UNASSIGNED;
             if (vip.assignment().isPresent()) {
                 Assignment assignment = vip.assignment().get();
-                Optional<Holding> seen = seen(assignment, cluster, now);
-                where = assignment.revoked()
-                        ? VipState.RELEASING
-                        : seen.isPresent() ? VipState.HELD : VipState.ASSIGNED;
+                List<Holding> seen = seen(assignment, cluster, now);
+                where = assignment.revoked() ? VipState.RELEASING : seen.isEmpty() ? VipState.ASSIGNED : VipState.HELD;
                 holder = vip.deleted() ? null : holder(assignment, seen, state);
             }
         }
@@ -334,15 +332,19 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 .toList();
     }
 
-    private Optional<Holding> seen(Assignment assignment, MemberFacts cluster, long now) {
+    private List<Holding> seen(Assignment assignment, MemberFacts cluster, long now) {
         NodeId node = assignment.session().node();
         if (node.equals(self)) {
-            return cluster.held(assignment.grant()).map(HeldVip::holding);
+            return cluster.held(assignment.grant()).map(HeldVip::holdings).orElse(List.of());
         }
-        return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
+        return cluster.peers()
+                .recent(node, heardSpan, now)
+                .map(h -> h.holdings(assignment.grant()))
+                .orElse(List.of());
     }
 
-    private static HolderStatus holder(Assignment assignment, Optional<Holding> seen, ClusterState state) {
+    private static HolderStatus holder(Assignment assignment, List<Holding> all, ClusterState state) {
+        Optional<Holding> seen = all.stream().findFirst();
         NodeId node = assignment.session().node();
         return new HolderStatus(
                 node.value(),
@@ -350,7 +352,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 seen.map(Holding::interfaceName).orElse(null),
                 seen.map(h -> new MacAddress(h.mac()).toString()).orElse(null),
                 seen.map(h -> Instant.ofEpochMilli(h.sinceMillis())).orElse(null),
-                assignment.grant().value());
+                assignment.grant().value(),
+                all.size() > 1 ? all.stream().map(Holding::interfaceName).toList() : null);
     }
 
     private static VipTransition transition(Transition transition, ClusterState state) {

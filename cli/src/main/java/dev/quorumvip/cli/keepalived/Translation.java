@@ -1,9 +1,13 @@
 package dev.quorumvip.cli.keepalived;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.cli.keepalived.MachineVip.Address;
 import dev.quorumvip.cli.keepalived.MachineVip.Check;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -114,9 +118,12 @@ final class Translation {
                                 + String.join(" and ", texts(first)) + " for all nodes");
             }
         });
-        if (devices.size() == 1) {
+        Map<String, String> byAddress = agreedDevices(machines.values());
+        if (devices.size() == 1 && (byAddress.isEmpty() || byAddress.size() == first.addresses.size())) {
             definition.put("interface", devices.iterator().next());
-        } else if (devices.size() > 1) {
+        } else if (!byAddress.isEmpty() && isValid(Map.of("addresses", texts(first), "addressInterfaces", byAddress))) {
+            definition.put("addressInterfaces", byAddress);
+        } else if (!devices.isEmpty()) {
             definition.put("interfaceBySubnet", true);
             notes.add(
                     first.at,
@@ -124,6 +131,29 @@ final class Translation {
                             + ". quorum-vip adds each address to the interface whose subnet contains that address. "
                             + "Every machine needs such an interface");
         }
+    }
+
+    /** The interface of each address that names one; empty if the machines do not agree on one of them. */
+    private static Map<String, String> agreedDevices(Collection<MachineVip> machines) {
+        Map<String, String> devices = new LinkedHashMap<>();
+        for (MachineVip vip : machines) {
+            for (Address address : vip.addresses) {
+                String other = devices.putIfAbsent(IpText.of(address.address().ip()), address.device());
+                if (other != null && !other.equals(address.device())) {
+                    return Map.of();
+                }
+            }
+        }
+        devices.keySet()
+                .retainAll(machines.iterator().next().addresses.stream()
+                        .map(address -> IpText.of(address.address().ip()))
+                        .toList());
+        devices.values().removeIf(String::isEmpty);
+        return devices;
+    }
+
+    private static boolean isValid(Map<String, Object> definition) {
+        return DefinitionReader.read(Json.tree(definition)) instanceof DefinitionReader.Reading.Read;
     }
 
     private static List<String> texts(MachineVip vip) {

@@ -11,6 +11,7 @@ import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -128,9 +129,13 @@ public final class VipText {
 
     private static String interfaceName(VipStatus vip) {
         HolderStatus holder = vip.holder();
-        String bound = holder == null ? null : holder.interfaceName();
-        return Objects.requireNonNullElse(
-                bound, Objects.requireNonNullElse(vip.spec().interfaceName(), ""));
+        String bound = holder == null ? null : holder.interfaceNames();
+        Map<String, String> own = Objects.requireNonNullElse(vip.spec().addressInterfaces(), Map.of());
+        return bound != null
+                ? bound
+                : Stream.concat(Stream.ofNullable(vip.spec().interfaceName()), own.values().stream())
+                        .distinct()
+                        .collect(Collectors.joining(", "));
     }
 
     /** Of the move to the present holder, if the cluster knows when it began. */

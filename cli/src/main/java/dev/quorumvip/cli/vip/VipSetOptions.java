@@ -26,6 +26,12 @@ final class VipSetOptions {
     private boolean interfaceBySubnet;
 
     @Option(
+            names = "--address-interface",
+            paramLabel = "ADDRESS=IF",
+            description = "The interface for one of the addresses, such as 203.0.113.1=eth1. Can be repeated.")
+    private @Nullable Map<String, String> addressInterfaces;
+
+    @Option(
             names = "--node",
             paramLabel = "NODE",
             split = ",",
@@ -188,6 +194,7 @@ final class VipSetOptions {
                 .addresses(addresses)
                 .interfaceName(interfaceName)
                 .interfaceBySubnet(interfaceBySubnet ? Boolean.TRUE : null)
+                .addressInterfaces(addressInterfaces)
                 .nodes(nodes)
                 .nodeSelector(nodeSelector)
                 .priorities(priorities)

@@ -164,7 +164,8 @@ class ImportCommandTest {
         assertThat(DefinitionFiles.complete(Objects.requireNonNull(vips.get("router"))))
                 .satisfies(router -> {
                     assertThat(router.addresses()).containsExactly("198.51.100.5/24", "192.0.2.5/32", "2001:db8::5/64");
-                    assertThat(router.interfaceBySubnet()).isTrue();
+                    assertThat(router.addressInterfaces())
+                            .isEqualTo(Map.of("198.51.100.5", "eth0", "192.0.2.5", "eth1", "2001:db8::5", "eth1"));
                     assertThat(router.gateway()).isEqualTo("198.51.100.1");
                     assertThat(router.healthChecks())
                             .hasSize(1)

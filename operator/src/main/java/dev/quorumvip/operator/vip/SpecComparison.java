@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.api.Cidr;
 import dev.quorumvip.api.DurationText;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import java.time.Duration;
@@ -30,7 +31,20 @@ final class SpecComparison {
     }
 
     private static JsonNode withoutKind(VipSpec spec) {
-        return ((ObjectNode) Json.tree(spec)).without(VipSpecs.OWNER_KIND);
+        ObjectNode json = (ObjectNode) Json.tree(spec);
+        if (spec.addressInterfaces() != null) {
+            ObjectNode canonical = json.putObject("addressInterfaces");
+            spec.addressInterfaces().forEach((address, name) -> canonical.put(ip(address), name));
+        }
+        return json.without(VipSpecs.OWNER_KIND);
+    }
+
+    private static String ip(String address) {
+        try {
+            return IpText.of(IpText.parse(address.replaceFirst("/.*", "")));
+        } catch (IllegalArgumentException e) {
+            return address;
+        }
     }
 
     private static boolean isSame(JsonNode wanted, JsonNode told) {

@@ -73,7 +73,7 @@ final class Statuses {
                 String.join(",", addresses),
                 told.filter(status -> status.state() == VipState.HELD)
                         .map(VipStatus::holder)
-                        .map(h -> new HolderStatus(h.name(), h.interfaceName(), h.mac(), h.since()))
+                        .map(h -> new HolderStatus(h.name(), h.interfaceNames(), h.mac(), h.since()))
                         .orElse(null),
                 eligible,
                 told.map(VipStatus::transitions).orElse(before.transitions()),

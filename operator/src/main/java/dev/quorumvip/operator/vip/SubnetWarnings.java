@@ -55,6 +55,7 @@ final class SubnetWarnings {
                 || holder.interfaceName() == null
                 || spec.interfaceName() != null
                 || spec.interfaceBySubnet()
+                || spec.addressInterfaces() != null
                 || spec.gateway() != null
                 || (spec.advertise() != null && spec.advertise() != Advertise.LAYER2)) {
             return;

@@ -17,7 +17,7 @@ public final class LocalSubnets implements Subnets {
         try {
             return NetworkInterface.networkInterfaces()
                     // What follows a colon is the label of an address.
-                    .filter(link -> allows(where, link.getName().replaceFirst(":.*", "")))
+                    .filter(link -> allows(where, ip, link.getName().replaceFirst(":.*", "")))
                     .flatMap(link -> link.getInterfaceAddresses().stream())
                     .filter(own -> own.getNetworkPrefixLength() > 0)
                     .filter(own -> new Cidr(own.getAddress(), own.getNetworkPrefixLength()).hasInSubnet(ip))
@@ -28,11 +28,12 @@ public final class LocalSubnets implements Subnets {
         }
     }
 
-    private static boolean allows(InterfaceChoice where, String link) {
+    private static boolean allows(InterfaceChoice where, InetAddress ip, String link) {
         return switch (where) {
             case InterfaceChoice.Named(String name) -> name.equals(link);
             case InterfaceChoice.Matching pattern -> pattern.matches(link);
             case InterfaceChoice.NodeDefault(), InterfaceChoice.BySubnet() -> true;
+            case InterfaceChoice.PerAddress each -> allows(each.forAddress(ip), ip, link);
         };
     }
 }

@@ -90,11 +90,14 @@ public final class DefinitionReader {
     private Reading read() {
         Draft draft = new Draft();
         int first = problems.size();
-        draft.interfaceChoice = interfaceChoice();
+        draft.interfaceChoice = InterfaceReader.read(fields);
         int ofInterface = problems.size() - first;
         draft.addresses = addresses(draft.interfaceChoice);
         // Problems are reported in the order of the fields.
         Collections.rotate(problems.subList(first, problems.size()), -ofInterface);
+        if (problems.size() == first) {
+            InterfaceReader.check(fields, draft.interfaceChoice, draft.addresses);
+        }
         draft.nodes = fields.nodeNames("nodes");
         draft.nodeSelector = fields.labels("nodeSelector", MOST_LABELS);
         draft.priorities = priorities();
@@ -168,30 +171,6 @@ public final class DefinitionReader {
             fields.problem(name, e.reason(), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
-    }
-
-    private InterfaceChoice interfaceChoice() {
-        boolean bySubnet = fields.flag("interfaceBySubnet").orElse(false);
-        Optional<InterfaceChoice> given = fields.token("interface").flatMap(this::namedOrMatching);
-        if (bySubnet && fields.has("interface")) {
-            fields.problem(
-                    "interfaceBySubnet",
-                    ProblemReason.INVALID_VALUE,
-                    "set either 'interface' or 'interfaceBySubnet', not both");
-        }
-        return bySubnet ? new InterfaceChoice.BySubnet() : given.orElse(new InterfaceChoice.NodeDefault());
-    }
-
-    private Optional<InterfaceChoice> namedOrMatching(String text) {
-        if (InterfaceName.isOne(text) || InterfaceName.isPattern(text)) {
-            return Optional.of(InterfaceChoice.of(text));
-        }
-        fields.problem(
-                "interface",
-                ProblemReason.INVALID_INTERFACE,
-                "the interface must be a Linux interface name of 1 to 15 characters, without '/', ':' or spaces."
-                        + " The wildcards '*' and '?' are allowed");
-        return Optional.empty();
     }
 
     private SortedMap<String, Integer> priorities() {

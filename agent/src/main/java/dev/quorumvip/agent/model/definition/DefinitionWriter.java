@@ -29,12 +29,14 @@ public final class DefinitionWriter {
 
     /** Writes the definition with the given strings as its addresses. */
     public static VipSpec write(VipDefinition definition, List<String> addresses) {
-        InterfaceChoice choice = definition.interfaceChoice();
+        InterfaceChoice choice = definition.interfaceChoice().others();
         boolean bySubnet = choice instanceof InterfaceChoice.BySubnet;
         return VipSpec.builder()
                 .addresses(addresses)
-                .interfaceName(bySubnet || !definition.namesInterface() ? null : choice.text())
+                .interfaceName(bySubnet || choice instanceof InterfaceChoice.NodeDefault ? null : choice.text())
                 .interfaceBySubnet(bySubnet ? Boolean.TRUE : null)
+                .addressInterfaces(
+                        definition.interfaceChoice() instanceof InterfaceChoice.PerAddress each ? each.texts() : null)
                 .nodes(definition.nodes().isEmpty() ? null : definition.nodes())
                 .nodeSelector(new TreeMap<>(definition.nodeSelector()))
                 .priorities(new TreeMap<>(definition.priorities()))

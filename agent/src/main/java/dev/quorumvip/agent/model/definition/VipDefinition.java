@@ -98,6 +98,9 @@ public record VipDefinition(
                 .ifPresent(check -> later.add(
                         new LaterField("healthChecks[" + healthChecks.indexOf(check) + "].role", FeatureLevel.SIXTH)));
         antiAffinity.ifPresent(group -> later.add(new LaterField("antiAffinity", FeatureLevel.SIXTH)));
+        if (interfaceChoice instanceof InterfaceChoice.PerAddress) {
+            later.add(new LaterField(InterfaceReader.PER_ADDRESS, FeatureLevel.SIXTH));
+        }
         return List.copyOf(later);
     }
 

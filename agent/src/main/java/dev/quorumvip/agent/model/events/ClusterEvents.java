@@ -23,6 +23,7 @@ import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.TransitionTimes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,14 +196,21 @@ public final class ClusterEvents {
     }
 
     private static String text(VipDefinition definition) {
-        String addresses =
-                definition.addresses().stream().map(VipAddress::toString).collect(Collectors.joining(", "));
-        return switch (definition.interfaceChoice()) {
-            case InterfaceChoice.NodeDefault anywhere -> addresses;
-            case InterfaceChoice.Named(String name) -> addresses + " on " + name;
-            case InterfaceChoice.Matching(String glob) -> addresses + " on " + glob;
-            case InterfaceChoice.BySubnet bySubnet -> addresses + " on the interface of its subnet";
-        };
+        InterfaceChoice choice = definition.interfaceChoice();
+        return definition.addresses().stream()
+                .collect(Collectors.groupingBy(
+                        address -> choice.forAddress(address.ip()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(VipAddress::toString, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(group -> group.getValue()
+                        + switch (group.getKey()) {
+                            case InterfaceChoice.NodeDefault() -> "";
+                            case InterfaceChoice.BySubnet() -> " on the interface of its subnet";
+                            case InterfaceChoice named -> " on " + named.text();
+                        })
+                .collect(Collectors.joining("; "));
     }
 
     private static Optional<GrantNumber> grant(Optional<Assignment> assignment) {

@@ -33,7 +33,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -293,7 +295,7 @@ final class FieldReader {
         String vip = name("VIP name");
         GrantNumber grant = grant();
         List<VipAddress> addresses = vipAddresses();
-        InterfaceChoice choice = InterfaceChoice.of(name("interface choice"));
+        InterfaceChoice choice = interfaceChoice(addresses);
         int flags = u8("revoked");
         if (flags > (FieldWriter.REVOKED | FieldWriter.AMENDED)) {
             throw new PacketFormatException("revoked flag is " + flags, lastField);
@@ -306,6 +308,33 @@ final class FieldReader {
                 (flags & FieldWriter.REVOKED) != 0,
                 optional("probe", () -> code(WireCodes.CONFLICT_POLICY)),
                 (flags & FieldWriter.AMENDED) == 0 ? Optional.empty() : Optional.of(change(addresses)));
+    }
+
+    private InterfaceChoice interfaceChoice(List<VipAddress> addresses) throws PacketFormatException {
+        String text = name("interface choice");
+        if (!text.equals(InterfaceChoice.PerAddress.MARK)) {
+            InterfaceChoice choice = InterfaceChoice.of(text);
+            if (choice instanceof InterfaceChoice.PerAddress) {
+                throw new PacketFormatException("the interface choice is invalid", lastField);
+            }
+            return choice;
+        }
+        InterfaceChoice others = InterfaceChoice.of(name("interface choice"));
+        List<String> names = list("interfaces", () -> name("interface name"));
+        Map<InetAddress, InterfaceChoice> own = new HashMap<>();
+        for (VipAddress address : addresses) {
+            int number = u8("interface number");
+            if (number > names.size()) {
+                throw new PacketFormatException("interface number is " + number, lastField);
+            } else if (number > 0) {
+                own.put(address.ip(), InterfaceChoice.of(names.get(number - 1)));
+            }
+        }
+        InterfaceChoice.PerAddress each = new InterfaceChoice.PerAddress(others, own);
+        if (!each.names().equals(names)) {
+            throw new PacketFormatException("the list of interfaces is invalid", lastField);
+        }
+        return each;
     }
 
     private Message.Amended change(List<VipAddress> addresses) throws PacketFormatException {

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.InterfaceChoice.PerAddress;
 import dev.quorumvip.agent.model.protocol.Message.AcceptedFounder;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Ballot;
@@ -242,10 +243,32 @@ final class FieldWriter {
         return name(assigned.vip(), "VIP name")
                 .i64(assigned.grant().value())
                 .vipAddresses(assigned.addresses())
-                .name(assigned.interfaceChoice().text(), "interface choice")
+                .interfaceChoice(assigned)
                 .u8((assigned.revoked() ? REVOKED : 0) | (assigned.change().isPresent() ? AMENDED : 0), "flags")
                 .optional(assigned.probe(), policy -> code(WireCodes.CONFLICT_POLICY, policy))
                 .change(assigned);
+    }
+
+    /** Each interface of single addresses is named once. A byte for each address refers to one, from 1, or is 0. */
+    private FieldWriter interfaceChoice(AssignedVip assigned) {
+        name(
+                assigned.interfaceChoice() instanceof PerAddress
+                        ? PerAddress.MARK
+                        : assigned.interfaceChoice().text(),
+                "interface choice");
+        if (assigned.interfaceChoice() instanceof PerAddress each) {
+            List<String> names = each.names();
+            name(each.others().text(), "interface choice")
+                    .list(names, one -> name(one, "interface name"), "interfaces");
+            for (InetAddress ip : assigned.ips()) {
+                u8(
+                        each.own().containsKey(ip)
+                                ? names.indexOf(each.forAddress(ip).text()) + 1
+                                : 0,
+                        "interface number");
+            }
+        }
+        return this;
     }
 
     /** The added addresses are a bit mask, in which the lowest bit stands for the first address. */

@@ -20,6 +20,7 @@ import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.api.Finding;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -66,7 +67,7 @@ public sealed interface Message {
      * @param raftIncarnation the number of the sender's current Raft peer
      * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
      *     {@code round}. If there are several pages, an empty one carries no information
-     * @param holding the VIPs on the sender's interfaces now, in the order of their grants
+     * @param holding the VIPs on the sender's interfaces now, in {@link Holding#ORDER}
      */
     record Renew(
             UUID clusterId,
@@ -85,7 +86,7 @@ public sealed interface Message {
     }
 
     /**
-     * One address on the sender's interface.
+     * A VIP on one of the sender's interfaces. A VIP with several interfaces has a holding for each.
      *
      * @param grant the assignment under which the address is bound
      * @param mac MAC address of the interface, the low 48 bits
@@ -94,6 +95,9 @@ public sealed interface Message {
     record Holding(GrantNumber grant, long mac, String interfaceName, long sinceMillis) {
         /** IFNAMSIZ in {@code linux/if.h}, without the terminating NUL. */
         public static final int LONGEST_INTERFACE_NAME = 15;
+
+        public static final Comparator<Holding> ORDER =
+                Comparator.comparing(Holding::grant).thenComparing(Holding::interfaceName);
     }
 
     /**
@@ -421,9 +425,9 @@ public sealed interface Message {
         /** The segment of each address of a VIP. */
         public static List<String> segmentsOf(InterfaceChoice choice, List<VipAddress> addresses) {
             return addresses.stream()
-                    .map(address -> choice instanceof InterfaceChoice.BySubnet
+                    .map(address -> choice.forAddress(address.ip()) instanceof InterfaceChoice.BySubnet
                             ? new VipAddress(address.subnet(), address.prefixLength()).toString()
-                            : choice.text())
+                            : choice.forAddress(address.ip()).text())
                     .toList();
         }
     }

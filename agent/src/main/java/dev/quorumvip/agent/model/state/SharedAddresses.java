@@ -13,8 +13,8 @@ public final class SharedAddresses {
      */
     public static boolean allowed(InetAddress ip, InterfaceChoice one, InterfaceChoice other) {
         return ip.isLinkLocalAddress()
-                && one instanceof InterfaceChoice.Named
-                && other instanceof InterfaceChoice.Named
-                && !one.equals(other);
+                && one.forAddress(ip) instanceof InterfaceChoice.Named
+                && other.forAddress(ip) instanceof InterfaceChoice.Named
+                && !one.forAddress(ip).equals(other.forAddress(ip));
     }
 }

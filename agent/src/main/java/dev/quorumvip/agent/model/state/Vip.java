@@ -132,8 +132,11 @@ public record Vip(
 
     /** A link-local address stays occupied on its former interface, which only a revoked assignment records. */
     private boolean movesLinkLocal(VipDefinition next) {
-        return !next.interfaceChoice().equals(definition.interfaceChoice())
-                && occupied().stream().anyMatch(InetAddress::isLinkLocalAddress);
+        return occupied().stream()
+                .filter(InetAddress::isLinkLocalAddress)
+                .anyMatch(ip -> !next.interfaceChoice()
+                        .forAddress(ip)
+                        .equals(definition.interfaceChoice().forAddress(ip)));
     }
 
     /** Records that the holder has none of the removed addresses, and has bound the added ones but for {@code unbound}. */

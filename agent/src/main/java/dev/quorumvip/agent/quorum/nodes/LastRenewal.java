@@ -6,16 +6,17 @@ import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Renew;
 import dev.quorumvip.agent.model.protocol.MessagePages;
 import java.time.Duration;
-import java.util.NavigableMap;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a node has reported in its renewals.
  *
  * @param sinceNanos since when the node has renewed this session without a gap, and with the same {@code eligible}
  * @param pace the node's renewal interval; its profile may be slower than this node's
- * @param holdings merged from all pages. Later renewals of the session modify this map
+ * @param holdings merged from all pages. Later renewals of the session modify this set
  */
 public record LastRenewal(
         long atNanos,
@@ -26,7 +27,7 @@ public record LastRenewal(
         boolean eligible,
         long raftIncarnation,
         long epoch,
-        NavigableMap<GrantNumber, Holding> holdings) {
+        NavigableSet<Holding> holdings) {
 
     /** A node with a slower profile than this node's counts as silent after this many of its own intervals. */
     private static final int RENEWALS_MISSED = 3;
@@ -49,12 +50,7 @@ public record LastRenewal(
     }
 
     private static LastRenewal of(
-            Renew renew,
-            ClusterAddress from,
-            long now,
-            long since,
-            Duration pace,
-            NavigableMap<GrantNumber, Holding> holdings) {
+            Renew renew, ClusterAddress from, long now, long since, Duration pace, NavigableSet<Holding> holdings) {
         return new LastRenewal(
                 now,
                 since,
@@ -67,9 +63,17 @@ public record LastRenewal(
                 holdings);
     }
 
-    /** The node's holding under this grant. */
+    /** The node's holdings under this grant, one for each interface. */
+    public List<Holding> holdings(GrantNumber grant) {
+        return holdings.tailSet(new Holding(grant, 0, "", 0), true).stream()
+                .takeWhile(holding -> holding.grant().equals(grant))
+                .toList();
+    }
+
+    /** The first of them. */
     public Optional<Holding> holding(GrantNumber grant) {
-        return Optional.ofNullable(holdings.get(grant));
+        return Optional.ofNullable(holdings.ceiling(new Holding(grant, 0, "", 0)))
+                .filter(holding -> holding.grant().equals(grant));
     }
 
     boolean isWithin(Duration span, long now) {
@@ -98,24 +102,24 @@ public record LastRenewal(
      * Replaces the range of grants that the page in this renewal covers. Other grants are kept, even if the node has repaginated
      * its list.
      */
-    private NavigableMap<GrantNumber, Holding> holdingsWith(Renew renew) {
-        NavigableMap<GrantNumber, Holding> page = page(renew);
+    private NavigableSet<Holding> holdingsWith(Renew renew) {
+        NavigableSet<Holding> page = page(renew);
         int pages = renew.holdingPages();
         if (pages == 1) {
             return page;
         }
         if (!page.isEmpty()) {
             int number = MessagePages.pageOf(renew.round(), pages);
-            var covered = number == 0 ? holdings : holdings.tailMap(page.firstKey(), true);
-            (number == pages - 1 ? covered : covered.headMap(page.lastKey(), true)).clear();
-            holdings.putAll(page);
+            var covered = number == 0 ? holdings : holdings.tailSet(page.first(), true);
+            (number == pages - 1 ? covered : covered.headSet(page.last(), true)).clear();
+            holdings.addAll(page);
         }
         return holdings;
     }
 
-    private static NavigableMap<GrantNumber, Holding> page(Renew renew) {
-        NavigableMap<GrantNumber, Holding> page = new TreeMap<>();
-        renew.holding().forEach(holding -> page.put(holding.grant(), holding));
+    private static NavigableSet<Holding> page(Renew renew) {
+        NavigableSet<Holding> page = new TreeSet<>(Holding.ORDER);
+        page.addAll(renew.holding());
         return page;
     }
 }

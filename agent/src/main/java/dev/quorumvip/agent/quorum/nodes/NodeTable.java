@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -238,8 +239,8 @@ public final class NodeTable {
     }
 
     /** The grants under which the node has VIPs on its interfaces. */
-    public Set<GrantNumber> grantsOf(NodeId node) {
-        return of(node).<Set<GrantNumber>>map(last -> last.holdings().keySet()).orElse(Set.of());
+    public Predicate<GrantNumber> grantsOf(NodeId node) {
+        return grant -> of(node).flatMap(last -> last.holding(grant)).isPresent();
     }
 
     /** Nodes heard from within {@code span}, with their Raft peers. */

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.protocol.MessagePages;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ final class AssignmentPages {
      *
      * @param learned grants that the node certainly knows of
      */
-    Knowledge next(Knowledge whole, Set<GrantNumber> learned) {
+    Knowledge next(Knowledge whole, Predicate<GrantNumber> learned) {
         if (last == null
                 || !last.assignments().equals(whole.assignments())
                 || !last.voters().equals(whole.voters())) {
@@ -60,7 +61,7 @@ final class AssignmentPages {
             return whole.with(List.of());
         }
         unconfirmed = unconfirmed.stream()
-                .filter(vip -> vip.revoked() || vip.change().isPresent() || !learned.contains(vip.grant()))
+                .filter(vip -> vip.revoked() || vip.change().isPresent() || !learned.test(vip.grant()))
                 .toList();
         return unconfirmed.isEmpty()
                 ? whole.with(List.of())

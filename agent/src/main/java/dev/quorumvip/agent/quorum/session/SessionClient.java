@@ -338,7 +338,7 @@ public final class SessionClient {
                         ? recipients.majority(message, current.voters(), voters, liveLeader.get())
                         : recipients.all(message, current.voters(), voters),
                 message);
-        views.partAbout(current.session(), book.grants(), consensus.applied(), leader, Optional.of(voters))
+        views.partAbout(current.session(), book.grants()::contains, consensus.applied(), leader, Optional.of(voters))
                 .ifPresent(known -> ownVoter.renew(message, known, reply -> answered(self, reply)));
     }
 

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What this node's replica of the log says about each node's session, in the form in which it is sent to that node.
@@ -65,13 +65,13 @@ public final class SessionViews {
      */
     public Optional<Knowledge> partAbout(
             SessionId renewing,
-            Set<GrantNumber> learned,
+            Predicate<GrantNumber> learned,
             Consensus.Applied applied,
             Optional<NodeId> leader,
             Optional<VoterSet> fallback) {
         return about(renewing.node(), applied, leader, fallback)
                 .map(whole -> pages.computeIfAbsent(renewing.node(), first -> new AssignmentPages())
-                        .next(whole, whole.openEpoch() == renewing.epoch() ? learned : Set.of()));
+                        .next(whole, whole.openEpoch() == renewing.epoch() ? learned : grant -> false));
     }
 
     private static MemberState memberState(ClusterState state, NodeId node) {

@@ -25,8 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the interface for each VIP. Depending on the definition that is the named interface, the first one that
- * matches a pattern, for each address the one in its subnet, or the node's default. If the interface is a port of a
+ * matches a pattern, for each address the one in its subnet, or the node's default. An address may have a choice of its own. If the interface is a port of a
  * bridge or bond, that is used instead, because it gets all packets that arrive at the port.
  */
 final class InterfaceChooser {
@@ -174,7 +176,25 @@ final class InterfaceChooser {
                                             .sorted(Comparator.comparing(Link::name)),
                                     indexAt(here, 0)));
                 case InterfaceChoice.BySubnet() -> bySubnet(vip, here);
+                case InterfaceChoice.PerAddress each -> perAddress(each, vip, here);
             };
+        }
+
+        /** Addresses with the same choice are placed together, as if they were a VIP of their own. */
+        private List<Link> perAddress(InterfaceChoice choice, List<VipAddress> vip, List<Link> here) {
+            Map<InterfaceChoice, List<Integer>> groups = IntStream.range(0, vip.size())
+                    .boxed()
+                    .collect(Collectors.groupingBy(
+                            i -> choice.forAddress(vip.get(i).ip())));
+            Map<Integer, Link> places = new TreeMap<>();
+            groups.forEach((own, which) -> {
+                List<Link> found = at(
+                        own,
+                        which.stream().map(vip::get).toList(),
+                        here.isEmpty() ? here : which.stream().map(here::get).toList());
+                IntStream.range(0, found.size()).forEach(i -> places.put(which.get(i), found.get(i)));
+            });
+            return places.size() == vip.size() ? List.copyOf(places.values()) : List.of();
         }
 
         private static List<Link> together(List<VipAddress> vip, Optional<Link> link) {

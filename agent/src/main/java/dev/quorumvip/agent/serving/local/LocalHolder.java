@@ -443,7 +443,10 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     }
 
     private List<Holding> confirmed(Collection<HeldVip> held) {
-        return held.stream().filter(advertiser::confirmed).map(HeldVip::holding).toList();
+        return held.stream()
+                .filter(advertiser::confirmed)
+                .flatMap(each -> each.holdings().stream())
+                .toList();
     }
 
     @Override
@@ -536,7 +539,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     @Override
     public void unbindFailed(HeldVip held, Exception cause) {
-        owner.fault("cannot remove " + held.addresses() + " from " + held.link().name(), cause);
+        owner.fault("cannot remove " + held.addresses() + " from " + held.interfaces(), cause);
     }
 
     @Override

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -248,8 +249,32 @@ public final class DefinitionFiles {
                         merged.remove(other);
                     }
                 });
+        if (merged.get("addressInterfaces") instanceof ObjectNode interfaces) {
+            interfaces.properties().removeIf(entry -> isSuperseded(entry.getKey(), changes));
+        }
         merge(merged, changes);
         return merged;
+    }
+
+    /** Whether a patch removes this address, or names its interface, perhaps in another notation. */
+    private static boolean isSuperseded(String ip, JsonNode changes) {
+        Predicate<String> same = text -> {
+            try {
+                return IpText.parse(text.replaceFirst("/.*", "").strip()).equals(IpText.parse(ip));
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        };
+        List<String> addresses = Stream.concat(
+                        Stream.ofNullable(changes.get("address")),
+                        changes.path("addresses").valueStream())
+                .map(JsonNode::asText)
+                .toList();
+        return (!addresses.isEmpty() && addresses.stream().noneMatch(same))
+                || changes.path("addressInterfaces")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .anyMatch(same);
     }
 
     private static void merge(ObjectNode into, JsonNode changes) {

@@ -198,6 +198,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0\"}",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"e?h*\"}",
                 "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":true}",
+                "{\"addresses\":[\"10.0.0.5/24\",\"2001:db8::5/64\"],\"addressInterfaces\":{\"2001:DB8:0::5/64\":\"eth1\"}}",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"never\"}}",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"always\"},\"priorities\":{\"a\":1000}}",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"ip-10-0-0-1.eu.internal\":101,\"" + NodeNames.LONGEST
@@ -310,6 +311,10 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"..\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"sixteen_letters_\"} | interface | INVALID_INTERFACE | 1 to 15",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"e *\"} | interface | INVALID_INTERFACE | or spaces",
+                "{\"address\":\"10.0.0.5/24\",\"addressInterfaces\":{\"10.0.0.6\":\"eth1\"}} | addressInterfaces.10.0.0.6 | INVALID_VALUE | is not one of",
+                "{\"address\":\"10.0.0.5/24\",\"addressInterfaces\":{\"eth1\":\"eth1\"}} | addressInterfaces.eth1 | INVALID_VALUE | each key must be an address",
+                "{\"address\":\"10.0.0.5/24\",\"addressInterfaces\":{\"10.0.0.5\":\"a b\"}} | addressInterfaces.10.0.0.5 | INVALID_INTERFACE | Linux interface name",
+                "{\"address\":\"10.0.0.5/24\",\"addressInterfaces\":[\"eth1\"]} | addressInterfaces | WRONG_TYPE | an object",
                 "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":2} | interfaceBySubnet | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0\",\"interfaceBySubnet\":true} | interfaceBySubnet"
                         + " | INVALID_VALUE | not both",

@@ -35,6 +35,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -293,7 +294,11 @@ public final class RandomMessages {
                 text(12),
                 new GrantNumber(positive()),
                 addresses,
-                InterfaceChoice.of(List.of("", "eth0", "e?h*", "/subnet").get(random.nextInt(4))),
+                InterfaceChoice.of(List.of("", "eth0", "e?h*", "/subnet").get(random.nextInt(4)))
+                        .except(
+                                random.nextInt(4) == 0
+                                        ? Map.of(addresses.getLast().ip(), InterfaceChoice.of("eth1"))
+                                        : Map.of()),
                 random.nextBoolean(),
                 maybe(() -> one(ConflictPolicy.values())),
                 maybe(() ->

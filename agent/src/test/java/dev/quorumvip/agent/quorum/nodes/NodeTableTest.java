@@ -29,7 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -114,7 +114,8 @@ class NodeTableTest {
         assertThat(peers.of(A).orElseThrow().holding(web.grant())).contains(web);
         peers.heard(renewal(A, 2, false), address(B), 10);
         assertThat(peers.of(A))
-                .contains(new LastRenewal(10, 10, 1, Duration.ZERO, address(B), false, 1, 2, new TreeMap<>()));
+                .contains(new LastRenewal(
+                        10, 10, 1, Duration.ZERO, address(B), false, 1, 2, new TreeSet<>(Holding.ORDER)));
     }
 
     @ParameterizedTest
@@ -188,7 +189,7 @@ class NodeTableTest {
     }
 
     private List<Holding> heldByA() {
-        return List.copyOf(peers.of(A).orElseThrow().holdings().values());
+        return List.copyOf(peers.of(A).orElseThrow().holdings());
     }
 
     private static List<Holding> holdings(int count) {

@@ -185,7 +185,7 @@ class SessionViewsTest {
     }
 
     private Knowledge part(NodeId node) {
-        return views.partAbout(session(node, 1), learned, log.applied(), Optional.of(A), Optional.empty())
+        return views.partAbout(session(node, 1), learned::contains, log.applied(), Optional.of(A), Optional.empty())
                 .orElseThrow();
     }
 

@@ -192,7 +192,7 @@ function drawVip(vip, self) {
     const addresses = vip.addresses.join(', ');
     const holder = vip.holder;
     const where = holder
-        ? `${vip.state === 'ASSIGNED' ? 'moving to ' : ''}${holder.name}${holder.interface ? ` · ${holder.interface}` : ''}`
+        ? `${vip.state === 'ASSIGNED' ? 'moving to ' : ''}${holder.name}${holder.interface ? ` · ${holder.interfaces?.join(', ') ?? holder.interface}` : ''}`
         : vip.keptWithoutQuorum
           ? `kept by ${self}, without a quorum`
           : placeOf(vip).toLowerCase();
