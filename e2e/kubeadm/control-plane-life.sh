@@ -137,13 +137,8 @@ step_rotate() {
     logged rotate on_node "$(first_machine)" /opt/kubernetes/kubeadm init phase upload-certs --upload-certs \
         --certificate-key "$(printed_by_init '--certificate-key [0-9a-f]+' | cut -d ' ' -f 2)"
     as_printed "$(first_machine)" 'rotation}=complete'
-    for machine in $(running_machines cp); do
-        restart_static_pod "$machine"
-    done
     if [[ -n $former ]]; then
         [[ $(chart_key) != "$former" ]] || die "the chart's agents have their former key"
-        logged rotate kube -n "$RELEASE_NAMESPACE" rollout restart daemonset quorum-vip-agent
-        logged rotate kube -n "$RELEASE_NAMESPACE" rollout status daemonset quorum-vip-agent --timeout=300s
         await_installation
     fi
     is_still_cluster "$cluster"

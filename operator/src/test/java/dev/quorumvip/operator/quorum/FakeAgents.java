@@ -2,6 +2,7 @@ package dev.quorumvip.operator.quorum;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeIdentity;
@@ -38,6 +39,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final Set<String> crashing = ConcurrentHashMap.newKeySet();
     public final Map<String, VipStatus> vips = new ConcurrentHashMap<>();
+    public volatile List<Finding> findings = List.of();
     public final Map<String, MemberStatus> members = new ConcurrentHashMap<>();
     public final Map<Integer, String> clusters = new ConcurrentHashMap<>();
     public final Map<Integer, RecoveryPlan> plans = new ConcurrentHashMap<>();
@@ -173,7 +175,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
                     List.of(),
                     null,
                     null,
-                    null);
+                    null,
+                    null,
+                    findings);
         }
 
         @Override

@@ -3,6 +3,11 @@ package dev.quorumvip.operator.sidecar.staticpod;
 import static dev.quorumvip.operator.secrets.ControlPlaneTrust.NAMESPACE;
 import static dev.quorumvip.operator.secrets.ControlPlaneTrust.SECRET;
 
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.operator.agents.AgentSwitchboard;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials.Stage;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
@@ -15,8 +20,10 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,25 +35,31 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>After this machine has got a key that the cluster does not use, it announces that key's credentials, once.
  *   <li>After a stage of a rotation has lasted long enough, any machine begins the next one.
+ *   <li>After all members have the new cluster secret, and not before, the rotation is complete.
  * </ul>
  */
 final class CredentialKeeper {
     /** Shows the stage to users. */
     static final String ROTATION = "quorumvip.io/rotation";
 
+    private static final String FORMER_SECRET_ACCEPTED = "SECRET_ROTATION";
+
     private static final Logger LOG = LoggerFactory.getLogger(CredentialKeeper.class);
 
     private final RunDirectory run;
     private final StoredCredentials stored;
+    private final AgentSwitchboard agents;
     private final Duration stageDuration;
     private final LongSupplier nanos;
     private String lastKey = "";
     private @Nullable ControlPlaneCredentials current;
     private long currentSinceNanos;
 
-    CredentialKeeper(RunDirectory run, AgentData data, Duration stageDuration, LongSupplier nanos) {
+    CredentialKeeper(
+            RunDirectory run, AgentData data, AgentSwitchboard agents, Duration stageDuration, LongSupplier nanos) {
         this.run = run;
         this.stored = new StoredCredentials(data);
+        this.agents = agents;
         this.stageDuration = stageDuration;
         this.nanos = nanos;
     }
@@ -82,11 +95,25 @@ final class CredentialKeeper {
             currentSinceNanos = nanos.getAsLong();
         }
         if (published.stage() != Stage.COMPLETE) {
-            if (nanos.getAsLong() - currentSinceNanos >= stageDuration.toNanos()) {
+            if (nanos.getAsLong() - currentSinceNanos >= stageDuration.toNanos()
+                    && (published.stage() != Stage.SWITCHED || formerSecretHasEnded())) {
                 publish(client, secret, published.advance());
             }
         } else if (keyIsStable && !handled.equals(own.fingerprint())) {
             publish(client, secret, published.announce(ControlPlaneCredentials.of(own)));
+        }
+    }
+
+    /** This machine's agent has had the new secret for a whole stage, and shows a finding until all members have it. */
+    private boolean formerSecretHasEnded() {
+        try {
+            NodeStatus status = agents.to(MembershipKeeper.OWN).status();
+            List<Finding> findings = Objects.requireNonNullElse(status.findings(), List.of());
+            return status.quorum().state() == QuorumState.CONFIRMED
+                    && findings.stream().noneMatch(finding -> finding.code().equals(FORMER_SECRET_ACCEPTED));
+        } catch (AgentCallException e) {
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot check whether the rotation is complete");
+            return false;
         }
     }
 

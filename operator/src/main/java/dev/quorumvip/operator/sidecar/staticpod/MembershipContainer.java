@@ -78,7 +78,7 @@ public final class MembershipContainer implements AutoCloseable {
         this.wall = wall;
         this.nanos = nanos;
         this.token = new TokenKeeper(data, nanos);
-        this.credentials = new CredentialKeeper(run, data, rotationStage, nanos);
+        this.credentials = new CredentialKeeper(run, data, agents, rotationStage, nanos);
         this.correctAtNanos = nanos.getAsLong();
     }
 

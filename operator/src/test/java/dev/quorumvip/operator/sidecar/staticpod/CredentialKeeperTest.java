@@ -3,7 +3,10 @@ package dev.quorumvip.operator.sidecar.staticpod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.operator.PatientClient;
+import dev.quorumvip.operator.quorum.FakeAgents;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials;
 import dev.quorumvip.operator.secrets.ControlPlaneCredentials.Stage;
 import dev.quorumvip.operator.secrets.ControlPlaneTrust;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ class CredentialKeeperTest {
     @TempDir
     Path root;
 
+    private final FakeAgents agents = new FakeAgents(1);
     private long nanos;
 
     @Test
@@ -68,6 +73,24 @@ class CredentialKeeperTest {
         assertThat(second.run.path().resolve("cluster.secret")).hasContent(NEW.clusterSecret());
         assertThat(second.identity().stillTrusts(leaked)).isFalse();
         assertThat(second.run.forChart()).isEqualTo(published().data());
+    }
+
+    @Test
+    void aRotationIsCompleteOnlyOnceAllMembersHaveTheNewSecret() throws Exception {
+        publish(ControlPlaneCredentials.of(OLD)
+                .announce(ControlPlaneCredentials.of(NEW))
+                .advance()
+                .data());
+        Machine machine = new Machine("first", NEW);
+        agents.findings = List.of(Finding.of(Severity.WARNING, "SECRET_ROTATION", "it is missing on n2", ""));
+        nanos += STAGE.toNanos();
+
+        machine.keep();
+        assertThat(published().stage()).isEqualTo(Stage.SWITCHED);
+
+        agents.findings = List.of();
+        machine.keep();
+        assertThat(published().stage()).isEqualTo(Stage.COMPLETE);
     }
 
     @Test
@@ -129,7 +152,7 @@ class CredentialKeeperTest {
             this.key = key;
             run = new RunDirectory(Files.createDirectory(root.resolve(name + "-run")));
             data = new AgentData(Files.createDirectory(root.resolve(name + "-data")));
-            keeper = new CredentialKeeper(run, data, STAGE, () -> nanos);
+            keeper = new CredentialKeeper(run, data, MembershipContainerTest.ownAgent(agents), STAGE, () -> nanos);
             keep();
         }
 

@@ -61,7 +61,14 @@ class MembershipContainerTest {
         writeKubeconfig(kubeadm, "certificate-authority: " + run.tls().authorities());
 
         try (MembershipContainer container = new MembershipContainer(
-                kubeadm, run, data, ownAgent(), connect, Duration.ofMinutes(3), InstantSource.system(), () -> 0)) {
+                kubeadm,
+                run,
+                data,
+                ownAgent(new FakeAgents(1)),
+                connect,
+                Duration.ofMinutes(3),
+                InstantSource.system(),
+                () -> 0)) {
             container.step();
             assertThat(state.problem()).content().startsWith("controller-manager.conf does not fit the API server");
 
@@ -84,8 +91,8 @@ class MembershipContainerTest {
                 """.formatted(trust));
     }
 
-    private static AgentSwitchboard ownAgent() {
-        FakeAgents agents = new FakeAgents(1);
+    /** The first of {@code agents} answers as this machine's agent. */
+    static AgentSwitchboard ownAgent(FakeAgents agents) {
         return new AgentSwitchboard() {
             @Override
             public AgentApi to(AgentPod agent) {
