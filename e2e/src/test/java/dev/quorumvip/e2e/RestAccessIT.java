@@ -7,6 +7,8 @@ import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +21,13 @@ class RestAccessIT {
     private static final int NOBODY = 65_534;
     private static final String LOCAL = "http://127.0.0.1:9900";
     private static final String SECRET = "0123456789";
+    private static final String OUTPUT = "cannot access";
     private static final String DEFINITION = """
             {"address": "10.77.0.50/24", "healthChecks": [
               {"name": "a", "http": {"port": 1, "path": "/ready?token=%1$s", "headers": {"Authorization": "Bearer %1$s"}}},
               {"name": "b", "exec": {"command": ["/bin/false", "--password=%1$s"]}}]}""".formatted(SECRET);
+    private static final String REPEATS_ITS_ARGUMENT = """
+            {"address": "10.77.0.51/24", "healthChecks": [{"name": "c", "exec": {"command": ["/bin/ls", "password=%s"]}}]}""".formatted(SECRET);
 
     @Test
     void onlyAdministratorsChangeTheClusterAndReadCredentials() throws Exception {
@@ -30,9 +35,15 @@ class RestAccessIT {
                 Cluster cluster = Cluster.withLongLease(network, "RestAccessIT")) {
             Node guarded = network.nodes().getFirst();
             Node open = network.nodes().getLast();
+            Path config = Files.writeString(
+                    cluster.directory().resolve("quorumvip.yaml"),
+                    "allowed-check-commands: [/bin/ls password=" + SECRET + "]\n");
             cluster.start(
                     guarded,
-                    cluster.optionsAlone(guarded).foundedBy(List.of(guarded)).servingOn(":9900"));
+                    cluster.optionsAlone(guarded)
+                            .foundedBy(List.of(guarded))
+                            .servingOn(":9900")
+                            .with("--config", config.toString()));
             cluster.start(
                     open, cluster.optionsAlone(open).foundedBy(List.of(open)).with("--http-access", "anyone"));
             assertThat(cluster.awaitReady(network.nodes(), LIMIT))
@@ -68,6 +79,14 @@ class RestAccessIT {
                         .endsWith("200");
             }
             assertThat(curl(machine, ROOT, "-HHost: foreign.test", web)).doesNotContain(SECRET);
+            assertThat(curl(machine, ROOT, "-XPUT", "-d", REPEATS_ITS_ARGUMENT, LOCAL + "/v1/vips/app"))
+                    .endsWith("202");
+            for (String path : List.of("/v1/health", "/v1/status")) {
+                cluster.awaitTrue(
+                        "root sees the program's output in " + path,
+                        () -> curl(machine, ROOT, LOCAL + path).contains(OUTPUT));
+                assertThat(curl(machine, NOBODY, LOCAL + path)).doesNotContain(OUTPUT);
+            }
             cluster.awaitTrue(
                     "the command is refused",
                     () -> curl(machine, NOBODY, LOCAL + "/v1/health").contains("not allowed"));
@@ -89,6 +108,28 @@ class RestAccessIT {
                     .as("a definition that was read without rights")
                     .contains("has hidden arguments")
                     .endsWith("400");
+
+            String asNobody = "setpriv --reuid=65534 --regid=65534 --clear-groups ";
+            String put = "unshare --user --map-root-user curl -q -s --noproxy * -XPOST " + LOCAL
+                    + "/v1/rebalance -w%{http_code}";
+            assertThat(machine.attempt(List.of(put.split(" ")), LIMIT).output())
+                    .as("root in a user namespace")
+                    .endsWith("202");
+            assertThat(machine.attempt(List.of((asNobody + put).split(" ")), LIMIT)
+                            .output())
+                    .as("another user as root of a user namespace")
+                    .contains("uid 65534")
+                    .endsWith("403");
+            try (Container container = Container.on(guarded, network)) {
+                assertThat(curl(
+                                container.namespace(),
+                                ROOT,
+                                "-XDELETE",
+                                "http://" + guarded.address() + ":9900/v1/vips/web"))
+                        .as("root of a container with its own network")
+                        .contains("another machine or container")
+                        .endsWith("403");
+            }
 
             for (String nat : List.of("masquerade", "masquerade fully-random")) {
                 Programs.run(machine.inside(List.of(

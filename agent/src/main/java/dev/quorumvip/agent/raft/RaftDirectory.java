@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,11 @@ final class RaftDirectory {
      */
     void prepare() throws ConsensusFailure {
         try {
-            reserve().cover(() -> Files.createDirectories(storage()));
+            // The log holds the credentials of health checks, and Ratis creates its files by the umask.
+            reserve()
+                    .cover(() -> Files.createDirectories(
+                            storage(),
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
             requireRoom();
             long newest = incarnations().stream().reduce(0L, Math::max);
             if (newest > incarnation) {

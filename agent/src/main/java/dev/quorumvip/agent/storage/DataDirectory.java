@@ -79,6 +79,7 @@ public final class DataDirectory implements AutoCloseable {
         Path directory = create(path);
         DirectoryLock lock = DirectoryLock.take(directory);
         try {
+            PrivateFiles.restrict(directory);
             DurableRecord<Succession> succession = RecordSet.succession(directory);
             boolean succeeds = succession.value().isPresent();
             if (succeeds) {

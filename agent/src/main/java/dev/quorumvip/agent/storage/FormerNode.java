@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 final class FormerNode {
     static final String VIPS_PREFIX = "former-vips-";
 
-    private static final String DIRECTORY = "former";
+    static final String DIRECTORY = "former";
 
     /** A control plane's static Pod records there which Kubernetes cluster the directory belongs to. */
     private static final String KUBERNETES = "kubernetes";
 
     /** The static Pod moves the data of another Kubernetes cluster there. */
-    private static final String OTHER_CLUSTER_PREFIX = "other-cluster-";
+    static final String OTHER_CLUSTER_PREFIX = "other-cluster-";
 
     private static final Set<String> STAYS = Set.of(
             DIRECTORY,

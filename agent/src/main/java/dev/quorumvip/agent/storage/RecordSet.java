@@ -31,7 +31,7 @@ record RecordSet(
     static final String ROLLBACK = "rollback";
     static final String SECRETS = "secrets";
     static final String HOOKS = "hook-calls";
-    private static final String DEFINITIONS = "definitions";
+    static final String DEFINITIONS = "definitions";
 
     private static final StoredCounter UNCOUNTED = new StoredCounter(0);
 

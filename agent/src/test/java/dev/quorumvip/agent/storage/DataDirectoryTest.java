@@ -65,6 +65,27 @@ class DataDirectoryTest {
     }
 
     @Test
+    void closesLogsAndDefinitionsInADirectoryThatOthersCanRead() throws IOException {
+        open().close();
+        List<Path> exposed = List.of(
+                Files.createDirectories(path.resolve("raft")),
+                Files.createDirectories(path.resolve("former/raft")),
+                Files.createDirectories(path.resolve("other-cluster-1/raft")),
+                Files.createFile(path.resolve("former-vips-1.yaml")));
+        for (Path file : exposed) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        open().close();
+
+        for (Path file : exposed) {
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+        assertThat(Files.getPosixFilePermissions(path)).isEqualTo(PosixFilePermissions.fromString("rwxrwxr-x"));
+    }
+
+    @Test
     void createsADirectoryForItsOwnerOnly() throws IOException {
         try (DataDirectory directory = open()) {
             assertThat(directory.path()).isEqualTo(path);

@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,6 +68,12 @@ record ServiceFiles(Path directory, String user) {
         }
     }
 
+    /** The configuration may get credentials. The service's group has the name of its user. */
+    private void shareWithAgent(PosixFileAttributeView file) throws IOException {
+        file.setGroup(directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(user));
+        Access.mode("rw-r-----").grant(file);
+    }
+
     private UserPrincipal owner() throws IOException {
         return directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user);
     }
@@ -97,7 +104,10 @@ record ServiceFiles(Path directory, String user) {
             WholeFile.write(config(), change.config().getBytes(StandardCharsets.UTF_8), Access.like(config()));
         } else {
             WholeFile.write(
-                    config(), "# 'quorumvip start --help' lists all settings.\n" + change.config(), "rw-r--r--");
+                    config(),
+                    ("# 'quorumvip start --help' lists all settings.\n" + change.config())
+                            .getBytes(StandardCharsets.UTF_8),
+                    this::shareWithAgent);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.check.Credentials;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.placement.health.Probe;
@@ -23,11 +24,12 @@ record ExecProbe(ExecCheck check, MonotonicClock clock) implements Probe {
         } catch (IOException e) {
             return ProbeResult.failed(String.valueOf(e.getMessage()), deadline.passed());
         }
+        String reason = Credentials.hiddenInOutput(ended.reason(), check.command());
         if (ended.status().isEmpty()) {
-            return new ProbeResult(ProbeOutcome.TIMED_OUT, ended.reason(), deadline.passed());
+            return new ProbeResult(ProbeOutcome.TIMED_OUT, reason, deadline.passed());
         }
         return ended.status().getAsInt() == 0
                 ? ProbeResult.passed("exit status 0", deadline.passed())
-                : ProbeResult.failed(ended.reason(), deadline.passed());
+                : ProbeResult.failed(reason, deadline.passed());
     }
 }

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpAnswer;
 import dev.quorumvip.agent.linux.process.OneLine;
+import dev.quorumvip.agent.model.check.Credentials;
 import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
@@ -142,7 +143,8 @@ final class HttpAttempt implements NetworkProbe.Attempt {
             boolean redirect = answer.status() >= 300 && answer.status() < 400;
             throw new FailedCheckException(answer.location()
                     .filter(to -> redirect)
-                    .map(to -> "redirect to " + OneLine.of(to, LONGEST_LOCATION) + ": " + status)
+                    .map(to ->
+                            "redirect to " + OneLine.of(Credentials.hiddenInPath(to), LONGEST_LOCATION) + ": " + status)
                     .orElse(status));
         }
         if (check.body().isPresent() && !answer.body().contains(check.body().get())) {

@@ -12,6 +12,8 @@ import java.util.function.LongPredicate;
  * @param administrators the uids that may make changes; empty if every client may
  */
 record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard browsers) implements AccessPolicy {
+    private static final LocalClients CLIENTS = LocalClients.ofThisMachine();
+
     private static final String ONLY_ADMINS =
             "changes are allowed only from the agent's own machine, and only for root, the user who started the agent "
                     + "and the group quorumvip (http-access: admins)";
@@ -32,7 +34,7 @@ record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard brow
         }
         long uid;
         try {
-            uid = LocalClients.uid(exchange.getRemoteAddress(), exchange.getLocalAddress());
+            uid = CLIENTS.uid(exchange.getRemoteAddress(), exchange.getLocalAddress());
         } catch (IOException e) {
             return new Access(
                     administrators.isEmpty() ? Level.ALL : Level.READ_PUBLIC,

@@ -1,24 +1,41 @@
 package dev.quorumvip.agent.net.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.agent.model.check.Credentials;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Hides the possible {@link Credentials} of health checks in any JSON response. */
+/**
+ * Hides what may be a credential in any JSON response: the {@link Credentials} of health checks, the output of programs, and
+ * quotations from the configuration file.
+ */
 final class Redaction {
+    /** The findings whose details quote such text. */
+    private static final Set<String> QUOTING = Set.of(
+            FindingCode.HEALTH_CHECK_FAILS.name(), FindingCode.HOOK_FAILED.name(), FindingCode.RELOAD_FAILED.name());
+
     private Redaction() {}
 
     static Response in(Response response) throws IOException {
-        if (!response.contentType().equals("application/json")
-                || !new String(response.body(), StandardCharsets.ISO_8859_1).contains("\"healthChecks\"")) {
+        if (!response.contentType().equals("application/json")) {
+            return response;
+        }
+        String text = new String(response.body(), StandardCharsets.ISO_8859_1);
+        if (Stream.of("\"healthChecks\"", "\"checks\"", "\"findings\"").noneMatch(text::contains)) {
             return response;
         }
         JsonNode body = Json.mapper().readTree(response.body());
         body.findValues("healthChecks").forEach(checks -> checks.forEach(Redaction::hide));
+        body.findParents("checks").forEach(Redaction::hideOutput);
+        body.findParents("findings").forEach(Redaction::hideDetails);
         return new Response(response.status(), response.contentType(), response.headers(), Json.bytes(body));
     }
 
@@ -34,5 +51,47 @@ final class Redaction {
                     exec.path("command").valueStream().map(JsonNode::asText).toList();
             Credentials.hiddenInCommand(command).forEach(exec.putArray("command")::add);
         }
+    }
+
+    /** The reason of a VIP's health may quote an earlier result of any of its checks. */
+    private static void hideOutput(JsonNode health) {
+        for (JsonNode check : health.path("checks")) {
+            if (check.path("kind").asText().equals("exec") && check.hasNonNull("lastResult")) {
+                cut(check, "lastResult");
+                cut(health, "reason");
+            }
+        }
+    }
+
+    /** The field {@code warnings} repeats some of the findings as text. */
+    private static void hideDetails(JsonNode status) {
+        Set<String> titles = new HashSet<>();
+        for (JsonNode finding : status.path("findings")) {
+            if (QUOTING.contains(finding.path("code").asText())) {
+                titles.add(title(finding.path("cause").asText()));
+                cut(finding, "cause");
+            }
+        }
+        if (status.path("warnings") instanceof ArrayNode warnings) {
+            for (int i = 0; i < warnings.size(); i++) {
+                String warning = warnings.path(i).asText();
+                if (titles.contains(title(warning))) {
+                    warnings.set(i, withoutDetails(warning));
+                }
+            }
+        }
+    }
+
+    private static void cut(JsonNode parent, String field) {
+        ((ObjectNode) parent).put(field, withoutDetails(parent.path(field).asText()));
+    }
+
+    private static String withoutDetails(String text) {
+        return title(text).equals(text) ? text : title(text) + ": " + Credentials.HIDDEN;
+    }
+
+    /** In findings and results, details follow the first colon. */
+    private static String title(String text) {
+        return text.split(": ", 2)[0];
     }
 }
