@@ -84,6 +84,38 @@ need_program() {
     command -v "$1" > /dev/null || apt_install "$2"
 }
 
+# unpack_packages NAME PACKAGE... : unpacks the packages into the cache once, and prints their directory. Only the libraries that
+# they need are installed, so no service starts.
+unpack_packages() (
+    target=$CACHE_DIR/$1
+    shift
+    mkdir -p -- "$CACHE_DIR"
+    exec 9> "$target.lock"
+    flock 9
+
+    if [[ ! -d $target ]]; then
+        command -v apt-get > /dev/null || die "there is no apt-get here: unpack the packages $* into $target"
+        say "fetching the packages $*"
+        apt_refresh >&2
+        work=$(mktemp -d -p "$CACHE_DIR")
+        trap 'rm -rf -- "$work"' EXIT
+        (cd -- "$work" && apt_get download -qq -o APT::Sandbox::User=root "$@" >&2) ||
+            die "the packages $* could not be fetched, see above"
+        for package in "$work"/*.deb; do
+            dpkg-deb --extract "$package" "$work/unpacked"
+            dpkg-deb --field "$package" Depends | tr , '\n' | awk '$1 ~ /^lib/ { print $1 }' >> "$work/unpacked/libraries"
+        done
+        mv -- "$work/unpacked" "$target"
+    fi
+
+    missing=()
+    while read -r library; do
+        [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$library" 2> /dev/null) == installed* ]] || missing+=("$library")
+    done < "$target/libraries"
+    ((${#missing[@]} == 0)) || apt_install "${missing[@]}" >&2
+    printf '%s\n' "$target"
+)
+
 # conda_install DIRECTORY 'PACKAGE...' PROGRAM... : installs only these binaries of the conda-forge packages into DIRECTORY. PROGRAM
 # is relative to their bin/. micromamba's output goes to DIRECTORY/conda.log.
 conda_install() {

@@ -11,6 +11,7 @@ spec:
       http:
         port: 8008
         path: /primary
+      role: true
       interval: 500ms
       timeout: 400ms
       failureThreshold: 2

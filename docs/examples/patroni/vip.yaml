@@ -3,6 +3,7 @@ address: 192.0.2.7/24
 healthChecks:
   - name: primary
     http: {port: 8008, path: /primary}
+    role: true
     interval: 500ms
     timeout: 400ms
     failures: 2

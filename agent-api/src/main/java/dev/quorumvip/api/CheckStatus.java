@@ -1,5 +1,6 @@
 package dev.quorumvip.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastAt When the latest result arrived. Null before the first run.
  * @param passed The number of runs that passed.
  * @param failed The number of runs that failed.
+ * @param role True for a role check, which should fail on all nodes but one. Absent otherwise.
  */
 public record CheckStatus(
         String name,
@@ -23,4 +25,5 @@ public record CheckStatus(
         @Nullable String lastResult,
         @Nullable Instant lastAt,
         @Schema(min = 0) long passed,
-        @Schema(min = 0) long failed) {}
+        @Schema(min = 0) long failed,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean role) {}

@@ -13,5 +13,6 @@ package dev.quorumvip.api;
  *     to advertise the VIP. BIND_FAILED: the node recently failed to add the VIP to its interface, and the VIP is
  *     unassigned. FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE: a rehearsal has shown that the node cannot open a gate in its
  *     kernel fence, bind the address, or send frames. A node that only cannot send frames is a last resort.
+ *     NO_ROLE: the role check fails, as it should on all nodes but one.
  */
 public record InabilityStatus(String node, String reason) {}

@@ -30,6 +30,10 @@ public enum Obstacle {
     CUT_OFF(Effect.LAST_RESORT, "cannot reach any other machine on the network segment"),
     BIND_FAILED(Effect.EXCLUDES, "could not bind the address"),
     ADVERTISE_FAILED(Effect.EXCLUDES, "could not advertise the address"),
+    NO_ROLE(Effect.EXCLUDES, "does not have the role"),
+    ROLE_CONFLICT(Effect.EXCLUDES, "has the role, but so does another node"),
+    ROLE_DISPUTED(Effect.EXCLUDES, "has the role, but another node had it too and has not confirmed losing it"),
+    ROLE_UNCONFIRMED(Effect.DELAYS, "must wait for the result of the role check on another node"),
     BACKING_OFF(Effect.DELAYS, "must wait after a failed attempt to hold the virtual IP"),
     /** No member gets answers on the segment now, so it is not known whose link is at fault. */
     ISOLATED(Effect.NONE, "has lost contact with all other machines on the network segment"),
@@ -100,6 +104,6 @@ public enum Obstacle {
 
     /** Whether the member reports this itself, for one virtual IP. {@link VipStatus#unable} has only these. */
     public boolean isInability() {
-        return compareTo(UNCHECKED) >= 0 && compareTo(ADVERTISE_FAILED) <= 0;
+        return compareTo(UNCHECKED) >= 0 && compareTo(NO_ROLE) <= 0;
     }
 }

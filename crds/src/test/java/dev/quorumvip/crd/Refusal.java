@@ -126,6 +126,10 @@ record Refusal(String what, String spec, String message) {
                         "an address with its network's prefix",
                         "egress: {from: [10.244.1.7], except: [10.1.2.3/8]}",
                         "egress.except: Invalid value: each entry must be an address or a network, such as 10.244.1.7"),
+                field(
+                        "a group with a capital",
+                        "antiAffinity: DNS",
+                        "antiAffinity: Invalid value: \"DNS\": must be 1 to 63"),
                 field("no senders", "egress: {except: [10.0.0.0/8]}", "egress.from: Required value"),
                 field(
                         "two ways to the interface",
@@ -235,6 +239,14 @@ record Refusal(String what, String spec, String message) {
 
     private static List<Refusal> checks() {
         return List.of(
+                check(
+                        "a role with a weight",
+                        "name: db, tcp: {port: 1}, role: true, weight: -1",
+                        ".weight: Invalid value: a role check cannot have a weight"),
+                field(
+                        "two roles",
+                        "healthChecks: [{name: a, tcp: {port: 1}, role: true}, {name: b, tcp: {port: 2}, role: true}]",
+                        "healthChecks: Invalid value: only one check can stand for a role"),
                 check(
                         "no kind of check",
                         "name: web",

@@ -36,6 +36,7 @@ public interface Eligibility {
                     nodes.isEmpty() || nodes.contains(member.name()) ? Obstacle.NOT_SELECTED : Obstacle.NOT_LISTED);
         } else if (!obstacles.contains(Obstacle.NOT_LIVE)) {
             reported(member.id(), vip).ifPresent(obstacles::add);
+            ofRole(member.id(), vip).ifPresent(obstacles::add);
             recentFailure(member.id(), vip).ifPresent(obstacles::add);
             switch (reach(member.id(), vip)) {
                 case CUT_OFF -> obstacles.add(Obstacle.CUT_OFF);
@@ -52,6 +53,12 @@ public interface Eligibility {
 
     /** The obstacle that the node reported for this VIP, or an obstacle for a missing report. */
     Optional<Obstacle> reported(NodeId node, Vip vip);
+
+    /** The result of the VIP's role check on the node. Meaningful only if the VIP has such a check. */
+    RoleReport role(NodeId node, Vip vip);
+
+    /** Why the VIP's role check keeps it off the node; empty if it has no such check. */
+    Optional<Obstacle> ofRole(NodeId node, Vip vip);
 
     /** The reason for the node's recent failure to hold this VIP, if the node is still backing off. */
     Optional<Obstacle> recentFailure(NodeId node, Vip vip);

@@ -205,7 +205,8 @@ public final class FailureMemory {
                     DRAINED,
                     NOT_SELECTED,
                     PREEMPTED,
-                    REBALANCED -> false;
+                    REBALANCED,
+                    SEPARATED -> false;
         };
     }
 }

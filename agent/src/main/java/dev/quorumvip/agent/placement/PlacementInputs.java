@@ -5,9 +5,11 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.placement.RoleReport.Result;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
 import dev.quorumvip.agent.quorum.membership.LinkLosses;
 import dev.quorumvip.agent.quorum.membership.SessionAges;
@@ -79,7 +81,15 @@ public final class PlacementInputs {
             case FENCE_FAILING -> Optional.of(Obstacle.FENCE_FAILING);
             case CANNOT_BIND -> Optional.of(Obstacle.CANNOT_BIND);
             case CANNOT_ANNOUNCE -> Optional.of(Obstacle.CANNOT_ANNOUNCE);
-            case LOWERED -> Optional.empty();
+            case LOWERED, ROLE_UNCHECKED, NO_ROLE, NO_ROLE_YET -> Optional.empty();
+        };
+    }
+
+    private static Result result(InabilityReason lackOfRole) {
+        return switch (lackOfRole) {
+            case NO_ROLE -> Result.FAILS;
+            case NO_ROLE_YET -> Result.FAILS_SO_FAR;
+            default -> Result.UNKNOWN;
         };
     }
 
@@ -134,6 +144,34 @@ public final class PlacementInputs {
                     || (!vip.ports().isEmpty() && state.level().covers(FeatureLevel.SIXTH));
         }
 
+        @Override
+        public RoleReport role(NodeId node, Vip vip) {
+            return table.abilities(node, now)
+                    .filter(report -> report.covers(vip.number()))
+                    .map(report -> new RoleReport(
+                            report.lackOfRole(vip.number())
+                                    .map(PlacementInputs::result)
+                                    .orElse(Result.PASSES),
+                            report.arrivedNanos(),
+                            table.of(node)
+                                    .map(LastRenewal::atNanos)
+                                    .filter(renewed -> renewed - report.arrivedNanos() > 0)
+                                    .orElse(report.arrivedNanos())))
+                    .orElse(RoleReport.UNKNOWN);
+        }
+
+        @Override
+        public Optional<Obstacle> ofRole(NodeId node, Vip vip) {
+            if (vip.definition().roleCheck().isEmpty()) {
+                return Optional.empty();
+            }
+            return switch (role(node, vip).result()) {
+                case UNKNOWN -> Optional.of(Obstacle.UNCHECKED);
+                case FAILS, FAILS_SO_FAR -> Optional.of(Obstacle.NO_ROLE);
+                case PASSES -> new RoleClaims(state, vip, this).against(node);
+            };
+        }
+
         /** The cause matters only while no other node has the VIP. */
         @Override
         public Optional<Obstacle> recentFailure(NodeId node, Vip vip) {
@@ -142,6 +180,9 @@ public final class PlacementInputs {
             }
             return Optional.of(failures.passedOverFor(node, vip, now)
                     .filter(cause -> vip.assignment().isEmpty())
+                    // The node's own report says whether it was the role check that failed.
+                    .filter(cause -> cause != TransitionReason.UNHEALTHY
+                            || vip.definition().roleCheck().isEmpty())
                     .map(PlacementInputs::obstacle)
                     .orElse(Obstacle.BACKING_OFF));
         }

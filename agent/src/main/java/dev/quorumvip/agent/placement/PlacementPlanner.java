@@ -31,7 +31,8 @@ import java.util.function.Predicate;
  *
  * <p>A candidate is a member that no obstacle excludes ({@link Eligibility}). Candidates are preferred in this order: those that
  * are not cut off from the VIP's segment; the node that a user requested; those whose provider program is working; those that
- * neither lose many datagrams nor have lost the VIP several times recently; the former holder, which avoids a move, unless it is
+ * neither lose many datagrams nor have lost the VIP several times recently; those with the fewest VIPs of its {@linkplain
+ * AntiAffinity group}; the former holder, which avoids a move, unless it is
  * about to stop or had too many VIPs; the highest priority (if the VIP preempts, this comes before the former holder); the fewest
  * VIPs; after a stop or a drain, the agent that started last, because a rolling upgrade is least likely to restart it next; those
  * that do not lead, so that the failure of one machine does not also cause an election; the lowest id, so that every leader makes
@@ -42,7 +43,7 @@ public final class PlacementPlanner {
     private static final int DRAINED_TOGETHER = 1;
 
     /**
-     * VIPs are moved for preemption or balance only to a node that has been available for this long, because one that has just
+     * VIPs are moved for balance or separation only to a node that has been available for this long, because one that has just
      * returned may fail again.
      */
     static final Duration SETTLED_IN = Duration.ofSeconds(10);
@@ -61,6 +62,7 @@ public final class PlacementPlanner {
     private final long wallMillis;
     private final Map<NodeId, Long> load = new TreeMap<>();
     private final List<Command> commands = new ArrayList<>();
+    private final AntiAffinity groups;
     private int draining;
     private int rebalancing;
     private boolean uneven;
@@ -70,6 +72,7 @@ public final class PlacementPlanner {
         this.eligibility = eligibility;
         this.leader = leader;
         this.wallMillis = wallMillis;
+        this.groups = new AntiAffinity(state.vips().values(), eligibility::arrived);
     }
 
     /**
@@ -82,8 +85,14 @@ public final class PlacementPlanner {
     }
 
     private List<Command> plan() {
-        if (state.rebalancing() == 0 && state.vips().values().stream().allMatch(this::stays)) {
-            return List.of();
+        // This comes before the assignments, which the log checks against the claimants.
+        state.vips().values().stream()
+                .filter(vip -> !vip.deleted() && vip.definition().roleCheck().isPresent())
+                .forEach(vip -> new RoleClaims(state, vip, eligibility).update().ifPresent(commands::add));
+        if (state.rebalancing() == 0
+                && !groups.isAnyShared()
+                && state.vips().values().stream().allMatch(this::stays)) {
+            return commands;
         }
         for (Member member : state.members().values()) {
             if (eligibility.obstacles(member).isEmpty()) {
@@ -108,9 +117,11 @@ public final class PlacementPlanner {
                 assign(vip);
             }
         }
+        groups.plan(load.keySet(), this::separatingMoves);
         for (Vip vip : state.vips().values()) {
             vip.assignment().ifPresent(assignment -> keepOrRevoke(vip, assignment));
         }
+        groups.toSeparate().forEach(vip -> revoke(vip, TransitionReason.SEPARATED));
         if (state.rebalancing() > 0 && !uneven && rebalancing == 0) {
             commands.add(new Command.Rebalance(0));
         }
@@ -174,13 +185,38 @@ public final class PlacementPlanner {
         }
         Optional<TransitionReason> reason = reasonToLeave(vip, holder.get());
         if (reason.isPresent()) {
-            commands.add(new Command.Revoke(vip.name(), assignment.grant(), reason.get()));
+            revoke(vip, reason.get());
         } else {
             Optional<Stay> stay = reasonToStay(vip, holder.get());
             if (!stay.equals(assignment.stay())) {
                 commands.add(new Command.RecordStay(vip.name(), assignment.grant(), stay));
             }
         }
+    }
+
+    private void revoke(Vip vip, TransitionReason reason) {
+        commands.add(
+                new Command.Revoke(vip.name(), vip.assignment().orElseThrow().grant(), reason));
+        groups.moves(vip);
+    }
+
+    private List<AntiAffinity.Move> separatingMoves(Vip vip) {
+        return vip.holder().flatMap(state::member).stream()
+                .flatMap(holder -> successors(vip, holder).stream()
+                        .filter(node -> isReliable(node, vip) && !isDoubtful(node, vip) && isSettled(node, vip))
+                        .map(node ->
+                                new AntiAffinity.Move(vip, node, priority(vip, node) - priority(vip, holder.id()))))
+                .toList();
+    }
+
+    private boolean isSettled(NodeId node, Vip vip) {
+        return eligibility.eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0;
+    }
+
+    /** Leaves only the nodes on which the VIP would meet no more VIPs of its group than it does on its holder. */
+    private SortedSet<NodeId> keepingApart(Vip vip, Member holder, SortedSet<NodeId> nodes) {
+        nodes.removeIf(node -> groups.peers(vip, node) > groups.peers(vip, holder.id()));
+        return nodes;
     }
 
     /** Why a VIP that is not revoked stays; empty if its holder has no problem. */
@@ -216,7 +252,7 @@ public final class PlacementPlanner {
     }
 
     private Stay.Reason whyNotPreempted(Vip vip, Member holder) {
-        SortedSet<NodeId> others = successors(vip, holder);
+        SortedSet<NodeId> others = keepingApart(vip, holder, successors(vip, holder));
         if (others.isEmpty()) {
             return Stay.Reason.NO_SUCCESSOR;
         } else if (others.stream().noneMatch(node -> priority(vip, node) > priority(vip, holder.id()))) {
@@ -275,12 +311,13 @@ public final class PlacementPlanner {
         if (eligibility.isLossy(holder.id()) && others.stream().anyMatch(node -> isReliable(node, vip))) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
-        if (isPreempted(vip, holder, others)) {
+        SortedSet<NodeId> apart = keepingApart(vip, holder, others);
+        if (groups.isAtRest(vip) && isPreempted(vip, holder, apart)) {
             // A node that fails health checks must back off longer each time, regardless of why the VIP moves.
             boolean failed = eligibility.loweredBy(holder.id(), vip) > 0;
             return Optional.of(failed ? TransitionReason.UNHEALTHY : TransitionReason.PREEMPTED);
         }
-        return isTooMany(vip, holder, others) ? Optional.of(TransitionReason.REBALANCED) : Optional.empty();
+        return isTooMany(vip, holder, apart) ? Optional.of(TransitionReason.REBALANCED) : Optional.empty();
     }
 
     /** Whether the holder keeps the VIP regardless of other candidates. This is the common case, and avoids evaluating them. */
@@ -319,14 +356,13 @@ public final class PlacementPlanner {
         Optional<NodeId> fewest = others.stream()
                 .filter(node -> priority(vip, node) >= priority(vip, holder.id()))
                 .filter(node -> isReliable(node, vip))
-                .filter(node -> state.rebalancing() > 0
-                        || eligibility.eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0)
+                .filter(node -> state.rebalancing() > 0 || isSettled(node, vip))
                 .min(Comparator.comparing(this::load));
         if (fewest.isEmpty() || load(holder.id()) - load(fewest.get()) < 2) {
             return false;
         }
         uneven = true;
-        if (rebalancing >= together) {
+        if (rebalancing >= together || !groups.isAtRest(vip)) {
             return false;
         }
         rebalancing++;
@@ -338,7 +374,9 @@ public final class PlacementPlanner {
     private void assign(Vip vip) {
         Optional<NodeId> former = vip.lastHolder();
         boolean takenAway = vip.unassignedBecause()
-                .filter(r -> r == TransitionReason.NODE_STOPPING || r == TransitionReason.REBALANCED)
+                .filter(r -> r == TransitionReason.NODE_STOPPING
+                        || r == TransitionReason.REBALANCED
+                        || r == TransitionReason.SEPARATED)
                 .isPresent();
         Comparator<NodeId> askedFor =
                 first(node -> vip.target().filter(node::equals).isPresent());
@@ -364,6 +402,7 @@ public final class PlacementPlanner {
                 .thenComparing(first(node -> !isDoubtful(node, vip)))
                 .thenComparing(connected)
                 .thenComparing(trusted)
+                .thenComparingLong(node -> groups.peers(vip, node))
                 .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
                 .thenComparing(this::load)
                 .thenComparing(youngest)
@@ -375,6 +414,7 @@ public final class PlacementPlanner {
                     ? Collections.min(candidates(vip, NOT_KNOWN_YET), order)
                     : best;
             load.computeIfPresent(chosen, (node, count) -> count + 1);
+            groups.assigned(vip, chosen);
             if (candidates.contains(chosen)) {
                 commands.add(new Command.Assign(vip.name(), session(chosen), reason(vip), wallMillis));
             }
@@ -391,6 +431,9 @@ public final class PlacementPlanner {
 
     /** Why a node must release a VIP, according to its own report. A node that loses its interface releases the VIP by itself. */
     private Optional<TransitionReason> failure(NodeId node, Vip vip) {
+        if (eligibility.ofRole(node, vip).equals(Optional.of(Obstacle.NO_ROLE))) {
+            return Optional.of(TransitionReason.UNHEALTHY);
+        }
         return eligibility.reported(node, vip).flatMap(obstacle -> switch (obstacle) {
             case UNHEALTHY -> Optional.of(TransitionReason.UNHEALTHY);
             case NO_BGP_SESSION, NO_PROVIDER, SUBNET_ELSEWHERE -> Optional.of(TransitionReason.ADVERTISE_FAILED);

@@ -30,15 +30,17 @@ public final class FailingChecks {
         record Failure(String check, Optional<String> result, boolean decisive) {}
         Map<Failure, List<String>> failures = new LinkedHashMap<>();
         for (VipHealthStatus vip : report.vips()) {
-            // A check with a weight is reported by itself, as VIP/CHECK.
+            // A check with a weight or a role is reported by itself, as VIP/CHECK.
             String name = vip.vip().replaceFirst("/.*", "");
             boolean weighted = !name.equals(vip.vip());
             for (CheckStatus check : vip.checks()) {
-                if (check.state().equals(FAILING)) {
+                boolean role = Boolean.TRUE.equals(check.role());
+                // A role check that runs is expected to fail on all nodes but one.
+                if (check.state().equals(FAILING) && !(role && check.lastResult() != null)) {
                     Failure failure = new Failure(
                             check.name(),
                             Optional.ofNullable(check.lastResult()),
-                            !weighted && vip.health().equals(FAILING));
+                            (role || !weighted) && vip.health().equals(FAILING));
                     failures.computeIfAbsent(failure, any -> new ArrayList<>()).add(name);
                 }
             }

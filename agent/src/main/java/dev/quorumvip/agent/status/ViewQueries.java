@@ -191,6 +191,7 @@ public final class ViewQueries implements StateCopy.Source {
                 // The view does not say which addresses are claimed, and the fence must not block any other.
                 false,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

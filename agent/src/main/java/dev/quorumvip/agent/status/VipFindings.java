@@ -15,8 +15,10 @@ import dev.quorumvip.api.Obstacle;
 import dev.quorumvip.api.StayStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
+import dev.quorumvip.api.VipTransition;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +26,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The findings about VIPs. VIPs with the same problem share one finding. */
 public final class VipFindings {
+    private static final Set<Obstacle> ROLE_NOT_SEEN = Set.of(Obstacle.NOT_LIVE, Obstacle.UNCHECKED, Obstacle.NO_ROLE);
+
     private record Kind(boolean owned, VipTrouble trouble) {}
 
     private final List<MemberStatus> members;
@@ -49,6 +55,11 @@ public final class VipFindings {
     public static List<Finding> of(List<VipStatus> vips, List<MemberStatus> members, Set<String> explained) {
         VipFindings findings = new VipFindings(members, explained);
         vips.stream().filter(vip -> !vip.beingDeleted()).forEach(findings::examine);
+        vips.stream()
+                .filter(vip -> !vip.beingDeleted() && vip.spec().antiAffinity() != null)
+                .collect(Collectors.groupingBy(
+                        vip -> Objects.requireNonNull(vip.spec().antiAffinity()), TreeMap::new, Collectors.toList()))
+                .forEach(findings::examineGroup);
         return findings.found.entrySet().stream()
                 .map(entry -> Catalogue.describe(
                         new Diagnostic.OfVips(entry.getValue(), entry.getKey().owned, entry.getKey().trouble)))
@@ -65,6 +76,7 @@ public final class VipFindings {
         if (conflict != null) {
             add(vip, new VipTrouble.Conflict(conflict));
         }
+        roleConflict(vip);
         HolderStatus holder = vip.holder();
         if (vip.state() == VipState.UNASSIGNED && conflict == null) {
             add(vip, isPaused(vip) ? new VipTrouble.Paused(false) : new VipTrouble.Unassigned(obstacles(vip, "")));
@@ -79,6 +91,55 @@ public final class VipFindings {
         unknownNames(vip);
     }
 
+    /** The last holder has no obstacle for a conflict, so it counts unless its own check is in doubt. */
+    private void roleConflict(VipStatus vip) {
+        Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode();
+        Set<String> nodes = new TreeSet<>(obstacles.keySet());
+        nodes.removeIf(node -> !obstacles.getOrDefault(node, Set.of()).contains(Obstacle.ROLE_CONFLICT));
+        Optional<String> lastHolder = Optional.ofNullable(vip.lastTransition())
+                .map(VipTransition::to)
+                .filter(node -> members.isEmpty()
+                        || members.stream().map(MemberStatus::name).anyMatch(node::equals));
+        lastHolder
+                .filter(node -> obstacles.getOrDefault(node, Set.of()).stream()
+                        .noneMatch(obstacle -> obstacle.isIntended() || ROLE_NOT_SEEN.contains(obstacle)))
+                .ifPresent(nodes::add);
+        if (nodes.size() > 1) {
+            add(vip, new VipTrouble.RoleConflict(List.copyOf(nodes), lastHolder));
+        }
+    }
+
+    /** Without the members, it is not known whether the VIPs could be further apart. */
+    private void examineGroup(String group, List<VipStatus> vips) {
+        if (members.isEmpty()) {
+            return;
+        }
+        Set<String> meant = new HashSet<>();
+        Map<String, List<VipStatus>> byHolder = new TreeMap<>();
+        for (VipStatus vip : vips) {
+            Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode();
+            members.stream()
+                    .map(MemberStatus::name)
+                    .filter(node -> obstacles.getOrDefault(node, Set.of()).stream()
+                            .noneMatch(obstacle -> obstacle.isIntended() || obstacle == Obstacle.NOT_READY))
+                    .forEach(meant::add);
+            HolderStatus holder = vip.holder();
+            if (holder != null && vip.state() == VipState.HELD) {
+                byHolder.computeIfAbsent(holder.name(), first -> new ArrayList<>())
+                        .add(vip);
+            }
+        }
+        int share = Math.ceilDiv(vips.size(), Math.max(meant.size(), 1));
+        byHolder.forEach((holder, held) -> {
+            if (held.size() > 1) {
+                // The advice names no command, so VIPs with and without an owner share the finding.
+                found.put(
+                        new Kind(false, new VipTrouble.NotApart(group, holder, held.size() <= share)),
+                        held.stream().map(VipStatus::name).toList());
+            }
+        });
+    }
+
     private Optional<VipTrouble> stranded(HolderStatus holder) {
         boolean silent =
                 members.stream().anyMatch(member -> member.id() == holder.id() && Boolean.FALSE.equals(member.live()));
@@ -90,7 +151,7 @@ public final class VipFindings {
     private void held(VipStatus vip, String holder) {
         Map<String, Set<Obstacle>> obstacles = vip.obstaclesByNode();
         Set<Obstacle> own = obstacles.getOrDefault(holder, Set.of());
-        Optional<Stay> stay = stay(vip, own.contains(Obstacle.UNHEALTHY));
+        Optional<Stay> stay = stay(vip, own.contains(Obstacle.UNHEALTHY) || own.contains(Obstacle.NO_ROLE));
         stay.ifPresent(why -> add(
                 vip,
                 new VipTrouble.Stays(
@@ -121,6 +182,7 @@ public final class VipFindings {
                     .filter(Obstacle::needsAction)
                     .findFirst()
                     .filter(Obstacle::isInability)
+                    .filter(obstacle -> obstacle != Obstacle.NO_ROLE)
                     .filter(obstacle -> !(obstacle == Obstacle.UNHEALTHY && explained.contains(standby)))
                     .ifPresent(obstacle -> add(vip, new VipTrouble.StandbyUnable(standby, obstacle)));
         }

@@ -815,6 +815,16 @@ class PlacementPlannerTest {
         }
 
         @Override
+        public RoleReport role(NodeId node, Vip vip) {
+            return RoleReport.UNKNOWN;
+        }
+
+        @Override
+        public Optional<Obstacle> ofRole(NodeId node, Vip vip) {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<Obstacle> recentFailure(NodeId node, Vip vip) {
             return Optional.of(Obstacle.BACKING_OFF)
                     .filter(any -> memory.trust(node, vip, now) == FailureMemory.Trust.NONE);

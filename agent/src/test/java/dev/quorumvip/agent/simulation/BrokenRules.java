@@ -129,7 +129,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 vip.lastTransition(),
                 vip.claimed(),
                 vip.conflict(),
-                vip.added());
+                vip.added(),
+                vip.claimants());
     }
 
     private static ClusterState with(ClusterState state, SortedMap<String, Vip> vips) {

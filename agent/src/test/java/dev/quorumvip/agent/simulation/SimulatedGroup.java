@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -98,10 +99,23 @@ final class SimulatedGroup {
         if (leaderFor(asker).isEmpty() || log.newest().missingLevel(commands).isPresent()) {
             return Optional.empty();
         }
-        List<Outcome> outcomes = log.append(commands);
+        List<Outcome> outcomes =
+                log.append(commands.stream().map(this::asFounded).toList());
         world.tell("entry " + log.lastIndex() + " " + commands + " " + outcomes);
         peers().forEach(peer -> peer.store(log.lastIndex()));
         return Optional.of(outcomes);
+    }
+
+    private Command asFounded(Command command) {
+        return world.justUpgraded && command instanceof Command.Found found
+                ? new Command.Found(
+                        found.clusterId(),
+                        found.founder(),
+                        found.name(),
+                        found.address(),
+                        found.numbersAbove(),
+                        Optional.of(FeatureLevel.BASE))
+                : command;
     }
 
     /** Begins a change of one peer, which any later leader completes. A new peer has to run; a removal is not checked. */

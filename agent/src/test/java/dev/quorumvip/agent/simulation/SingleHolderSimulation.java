@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -72,11 +73,17 @@ final class SingleHolderSimulation {
     /** One storm of three begins at the level of the previous release, as a cluster does after an upgrade. */
     private final boolean upgraded;
 
+    /** What the log makes of a command. */
+    BiFunction<ClusterState, Command, ClusterState.Applied> rules;
+
     /** The setting of agents that start from now on. */
     boolean drainOnStop;
 
     /** Whether the machines belong to an {@link AdministeredCluster}, which has logs of its own and starts them itself. */
     boolean administered;
+
+    /** Whether an {@link AdministeredCluster} starts at the previous release's level, and stays there for a day. */
+    boolean justUpgraded;
 
     private boolean within;
     private boolean touched;
@@ -97,7 +104,9 @@ final class SingleHolderSimulation {
         upgraded = seed % 3 == 0;
         chance = new Chance(seed);
         plan = plans.apply(chance.random());
-        raft = new SimulatedRaft(new SimulatedLog(new BrokenRules(sabotage)), time, chance, this::tell);
+        rules = new BrokenRules(sabotage);
+        raft = new SimulatedRaft(
+                new SimulatedLog((state, command) -> rules.apply(state, command)), time, chance, this::tell);
         for (StormPlan.Machine machine : plan.machines()) {
             machines.add(new SimulatedMachine(this, machines.size(), machine, newNode()));
         }
@@ -161,7 +170,7 @@ final class SingleHolderSimulation {
 
     /** A storm spends some of its time at the lower level. */
     Duration downgradeWindow() {
-        return Duration.ofSeconds(upgraded && !administered ? 20 : 1);
+        return justUpgraded ? Duration.ofDays(1) : Duration.ofSeconds(upgraded && !administered ? 20 : 1);
     }
 
     void found() {

@@ -16,8 +16,8 @@ class FailingChecksTest {
     @Test
     void vipsWithTheSameFailureShareAFinding() {
         Instant at = Instant.EPOCH;
-        CheckStatus forbidden = new CheckStatus("app", "exec", "FAILING", at, null, null, 0, 0);
-        CheckStatus refused = new CheckStatus("port", "tcp", "FAILING", at, "connection refused", at, 0, 3);
+        CheckStatus forbidden = new CheckStatus("app", "exec", "FAILING", at, null, null, 0, 0, null);
+        CheckStatus refused = new CheckStatus("port", "tcp", "FAILING", at, "connection refused", at, 0, 3, null);
         HealthReport report = new HealthReport(List.of(
                 new VipHealthStatus("db", "FAILING", at, "", List.of(refused)),
                 new VipHealthStatus("web", "FAILING", at, "", List.of(forbidden, refused))));
@@ -29,8 +29,22 @@ class FailingChecksTest {
     }
 
     @Test
+    void aRoleCheckIsAFindingOnlyIfItMayNotRun() {
+        Instant at = Instant.EPOCH;
+        CheckStatus replica = new CheckStatus("primary", "http", "FAILING", at, "HTTP 503", at, 0, 3, true);
+        CheckStatus forbidden = new CheckStatus("primary", "exec", "FAILING", at, null, null, 0, 0, true);
+        HealthReport report = new HealthReport(List.of(
+                new VipHealthStatus("db/primary", "FAILING", at, "", List.of(replica)),
+                new VipHealthStatus("pg/primary", "FAILING", at, "", List.of(forbidden))));
+
+        assertThat(FailingChecks.of(report))
+                .containsExactly(new CheckFails("primary", List.of("pg"), Optional.empty(), true));
+    }
+
+    @Test
     void aFailingCheckWithAWeightOnlyLowersThePriority() {
-        CheckStatus check = new CheckStatus("cache", "tcp", "FAILING", Instant.EPOCH, "refused", Instant.EPOCH, 0, 3);
+        CheckStatus check =
+                new CheckStatus("cache", "tcp", "FAILING", Instant.EPOCH, "refused", Instant.EPOCH, 0, 3, null);
         HealthReport report = new HealthReport(
                 List.of(new VipHealthStatus("web/cache", "FAILING", Instant.EPOCH, "", List.of(check))));
         assertThat(FailingChecks.of(report))

@@ -48,7 +48,7 @@ public final class HealthCommand extends PrintingCommand {
                         vip.vip(),
                         vip.health(),
                         check.name(),
-                        check.kind(),
+                        check.kind() + (Boolean.TRUE.equals(check.role()) ? ",role" : ""),
                         check.state(),
                         String.valueOf(check.passed()),
                         String.valueOf(check.failed()),

@@ -340,8 +340,8 @@ class MachineAdviceTest extends AdviceFixture {
     }
 
     private HealthReport health() {
-        CheckStatus check =
-                new CheckStatus("app", "tcp", "FAILING", Instant.EPOCH, "connection refused", Instant.EPOCH, 0, 3);
+        CheckStatus check = new CheckStatus(
+                "app", "tcp", "FAILING", Instant.EPOCH, "connection refused", Instant.EPOCH, 0, 3, null);
         return new HealthReport(n1.failing.stream()
                 .map(vip -> new VipHealthStatus(vip, "FAILING", Instant.EPOCH, "", List.of(check)))
                 .toList());

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Set;
@@ -107,6 +108,47 @@ class VipAdviceTest extends AdviceFixture {
         assertThat(admin.awaitFinding(n0, FindingCode.STANDBY_UNABLE).vips()).containsExactly("web");
         standby.application("web", true);
         admin.awaitGone(n0, FindingCode.STANDBY_UNABLE);
+    }
+
+    @Test
+    void aSecondPrimaryIsDemoted() {
+        n0.application("db/primary", false);
+        n2.application("db/primary", false);
+        run("vip set db " + DB + "/24 --role-check primary=http://127.0.0.1:8008/primary");
+        cluster.expect("the primary serves", () -> n1.kernel.serves(InetAddress.ofLiteral(DB)));
+        admin.awaitGone(n0, FindingCode.VIP_MOVING);
+        assertThat(admin.findings(n0)).noneMatch(finding -> finding.vips().contains("db"));
+
+        n2.application("db/primary", true);
+        Finding conflict = admin.awaitFinding(n0, FindingCode.ROLE_CONFLICT);
+        assertThat(conflict.severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(conflict.cause()).contains("nodes n1, n2", "the last holder, node n1");
+
+        n2.application("db/primary", false);
+        admin.awaitGone(n0, FindingCode.ROLE_CONFLICT);
+    }
+
+    @Test
+    void vipsOfAGroupSeparateWhenANodeIsEligibleAgain() {
+        run("node drain n1");
+        run("node drain n2");
+        run("vip patch web --anti-affinity dns");
+        run("vip set db " + DB + "/24 --anti-affinity dns");
+        Finding shared = admin.awaitFinding(n0, FindingCode.VIPS_NOT_APART);
+        assertThat(shared.severity()).isEqualTo(Severity.WARNING);
+        assertThat(shared.vips()).containsExactly("db", "web");
+
+        run("node undrain n1");
+        admin.awaitGone(n0, FindingCode.VIPS_NOT_APART);
+    }
+
+    @Test
+    void aGroupWithMoreVipsThanNodesIsNoWarning() {
+        for (int i = 1; i <= 4; i++) {
+            run("vip set ns" + i + " 10.0.0.15" + i + "/24 --anti-affinity dns");
+        }
+        assertThat(admin.awaitFinding(n0, FindingCode.VIPS_NOT_APART).severity())
+                .isEqualTo(Severity.INFO);
     }
 
     @Test

@@ -33,6 +33,7 @@ final class Requests {
             case NODE_ADDRESS -> "NodeAddress";
             case OWNED -> "OwnedByAnother";
             case STALE -> "Stale";
+            case FEATURE_LEVEL -> "UpgradeNotFinished";
             case CONFLICT -> "Conflict";
             default -> "InvalidDefinition";
         };

@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.quorum;
 
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.Endpoint;
@@ -25,13 +26,17 @@ final class AgentCallExceptions {
 
     /** An agent's answer to a write whose condition is not met. */
     static AgentCallException preconditionFailed() {
+        return refusal(412, ProblemReason.PRECONDITION_FAILED, "it has changed");
+    }
+
+    static AgentCallException refusal(int status, ProblemReason reason, String detail) {
         MockWebServer agent = new MockWebServer();
         agent.enqueue(new MockResponse()
-                .setResponseCode(412)
+                .setResponseCode(status)
                 .setHeader("Content-Type", "application/problem+json")
                 .setBody("""
-                        {"type":"about:blank","title":"","status":412,"detail":"it has changed","message":"",
-                         "reason":"PRECONDITION_FAILED"}"""));
+                        {"type":"about:blank","title":"","status":%d,"detail":"%s","message":"",
+                         "reason":"%s"}""".formatted(status, detail, reason)));
         agent.start();
         try (AgentClient client = new AgentClient(
                 Endpoint.http("127.0.0.1:" + agent.getPort()), Duration.ofMinutes(1), Optional.empty())) {
@@ -41,6 +46,6 @@ final class AgentCallExceptions {
         } finally {
             agent.shutdown();
         }
-        throw new AssertionError("the client has accepted status 412");
+        throw new AssertionError("the client has accepted status " + status);
     }
 }

@@ -7,6 +7,7 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeIdentity;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.RebalanceStatus;
@@ -55,6 +56,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
 
     /** Whether every write with a condition gets status 412. */
     public volatile boolean changedMeanwhile;
+
+    /** Whether the cluster refuses an anti-affinity group, as it does until an upgrade is finished. */
+    public volatile boolean levelFive;
 
     /** Whether the Pods have been listed. */
     public volatile boolean known = true;
@@ -208,6 +212,12 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             answering();
             if (takeOver.isPresent()) {
                 checkCondition(name + " at " + takeOver.getAsLong());
+            }
+            if (levelFive && spec.antiAffinity() != null) {
+                throw AgentCallExceptions.refusal(
+                        409,
+                        ProblemReason.FEATURE_LEVEL,
+                        "'antiAffinity' needs feature level 6. Run 'quorumvip finish-upgrade'");
             }
             sent.put(name, spec);
             asked.add("put " + name + (takeOver.isPresent() ? " over" : "") + " generation " + spec.ownerGeneration());

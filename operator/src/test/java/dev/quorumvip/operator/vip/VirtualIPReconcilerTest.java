@@ -428,6 +428,22 @@ class VirtualIPReconcilerTest {
     }
 
     @Test
+    void aFieldOfTheNextLevelIsRefusedByNameAndSentAfterTheUpgrade() {
+        agents.levelFive = true;
+        create("{addresses: [192.0.2.5/24], antiAffinity: dns}");
+        awaitCondition(ConditionType.ACCEPTED, "False UpgradeNotFinished");
+        assertThat(Conditions.find(web().get().getStatus().conditions(), ConditionType.ACCEPTED)
+                        .orElseThrow()
+                        .getMessage())
+                .contains("'antiAffinity'", "finish-upgrade");
+
+        agents.levelFive = false;
+        skipped.addAndGet(LIMIT.toNanos());
+
+        await().atMost(LIMIT).until(() -> agents.sent.containsKey("web"));
+    }
+
+    @Test
     void doesNotReconcileWithoutChanges() {
         create("{addresses: [192.0.2.5/24]}");
         await().atMost(LIMIT)

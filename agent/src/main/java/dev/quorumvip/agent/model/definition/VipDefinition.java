@@ -185,12 +185,12 @@ public record VipDefinition(
     }
 
     /**
-     * The checks that must pass on a node, depending on whether it holds the VIP. A check that connects to one of the VIP's
-     * addresses applies only to the holder: from any other node it would reach the holder, or nothing.
+     * The checks that must pass on a node besides the {@link #roleCheck}, depending on whether it holds the VIP. A check that
+     * connects to one of the VIP's addresses applies only to the holder: from any other node it would reach the holder, or nothing.
      */
     public List<HealthCheck> checks(boolean holding) {
         return healthChecks.stream()
-                .filter(check -> check.weight() == 0 && (holding || !asksOwnAddress(check)))
+                .filter(check -> check.weight() == 0 && !check.isRole() && (holding || !asksOwnAddress(check)))
                 .toList();
     }
 

@@ -27,6 +27,12 @@ public sealed interface VipTrouble {
     /** No other machine answers the holder on the VIP's segment, and no other member is known to be better. */
     record ReachUnknown(String holder, Obstacle obstacle) implements VipTrouble {}
 
+    /** Several nodes pass the role check. */
+    record RoleConflict(List<String> nodes, Optional<String> lastHolder) implements VipTrouble {}
+
+    /** @param unavoidable whether the group has more VIPs than nodes, and this node has no more than its share */
+    record NotApart(String group, String holder, boolean unavoidable) implements VipTrouble {}
+
     record NoStandby(String holder) implements VipTrouble {}
 
     record StandbyUnable(String node, Obstacle obstacle) implements VipTrouble {}

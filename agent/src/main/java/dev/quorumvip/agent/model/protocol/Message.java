@@ -345,7 +345,18 @@ public sealed interface Message {
         /** The node cannot bind an address of the VIP. */
         CANNOT_BIND,
         /** The node cannot send frames on the VIP's interface. The node is a last resort. */
-        CANNOT_ANNOUNCE
+        CANNOT_ANNOUNCE,
+        /** The role check has no result yet. */
+        ROLE_UNCHECKED,
+        /** The role check fails. */
+        NO_ROLE,
+        /** The role check has never passed since the agent started, moments ago. The service may still be starting. */
+        NO_ROLE_YET;
+
+        /** Whether it is about the role check. A report has such a reason in addition to any other for the same VIP. */
+        public boolean isAboutRole() {
+            return this == ROLE_UNCHECKED || this == NO_ROLE || this == NO_ROLE_YET;
+        }
     }
 
     /**

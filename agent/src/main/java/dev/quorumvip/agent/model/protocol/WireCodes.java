@@ -46,7 +46,10 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.SUBNET_ELSEWHERE,
                     InabilityReason.FENCE_FAILING,
                     InabilityReason.CANNOT_BIND,
-                    InabilityReason.CANNOT_ANNOUNCE));
+                    InabilityReason.CANNOT_ANNOUNCE,
+                    InabilityReason.ROLE_UNCHECKED,
+                    InabilityReason.NO_ROLE,
+                    InabilityReason.NO_ROLE_YET));
 
     static final WireCodes<PeerState> PEER_STATE = new WireCodes<>(
             "peer state",
@@ -98,7 +101,8 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     TransitionReason.REBALANCED,
                     TransitionReason.UNHEALTHY,
                     TransitionReason.ADDRESS_CONFLICT,
-                    TransitionReason.ADVERTISE_FAILED));
+                    TransitionReason.ADVERTISE_FAILED,
+                    TransitionReason.SEPARATED));
 
     int codeOf(E value) {
         int code = byCode.indexOf(value);

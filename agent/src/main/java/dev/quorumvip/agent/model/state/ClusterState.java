@@ -142,6 +142,7 @@ public record ClusterState(
             case Command.ConfirmAmendment c -> VipRules.confirm(this, c);
             case Command.RecordTiming c -> VipRules.recordTiming(this, c);
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);
+            case Command.RecordClaimants c -> VipRules.recordClaimants(this, c);
             case Command.RecordStay c -> VipRules.recordStay(this, c);
             case Command.ReportConflict c -> VipRules.reportConflict(this, c);
         };

@@ -241,6 +241,23 @@ public sealed interface Command {
     record RecordStay(String vip, GrantNumber grant, Optional<Stay> stay) implements Command {}
 
     /**
+     * Replaces a VIP's {@linkplain Vip#claimants claimants}.
+     *
+     * @param before the claimants that the leader knew. If they have changed since, the command is refused
+     */
+    record RecordClaimants(String vip, List<NodeId> before, List<NodeId> claimants) implements Command {
+        public RecordClaimants {
+            before = List.copyOf(before);
+            claimants = List.copyOf(claimants);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
+    /**
      * Records that another machine has an address of a VIP, or that this is over. It is for display only.
      *
      * @param definition the definition that it refers to. Reports about an older one are refused

@@ -35,5 +35,7 @@ public enum TransitionReason {
     /** A machine outside the cluster had the address. */
     ADDRESS_CONFLICT,
     /** The old holder lost its BGP session, or its provider program kept failing. */
-    ADVERTISE_FAILED
+    ADVERTISE_FAILED,
+    /** VIPs of its anti-affinity group shared a node. */
+    SEPARATED
 }

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * @param conflict another machine that has one of its addresses, if one is known
  * @param added addresses that it got while it was in service, and that no node has bound yet. Its holder serves the others
  *     while it probes these. Never an empty list, and never all addresses
+ * @param claimants the nodes that may all have the role of its role check, sorted: they passed the check at the same time, or
+ *     one took the VIP over from another. At least two
  */
 public record Vip(
         String name,
@@ -44,7 +46,8 @@ public record Vip(
         Optional<Transition> lastTransition,
         boolean claimed,
         Optional<VipConflict> conflict,
-        @LeftOutWhenEmpty Optional<List<InetAddress>> added) {
+        @LeftOutWhenEmpty Optional<List<InetAddress>> added,
+        @LeftOutWhenEmpty Optional<List<NodeId>> claimants) {
     static Vip defined(String name, DefinitionNumber number, VipDefinition definition) {
         return new Vip(
                 name,
@@ -59,12 +62,23 @@ public record Vip(
                 Optional.empty(),
                 false,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
     /** The node that may hold it now. */
     public Optional<NodeId> holder() {
         return assignment.map(a -> a.session().node());
+    }
+
+    /** The {@link #claimants}; empty if the role is undisputed. */
+    public List<NodeId> claimantList() {
+        return claimants.orElse(List.of());
+    }
+
+    /** Whether the node must not get the VIP, given these claimants. Of those, only the last holder may. */
+    public boolean isBarred(NodeId node, List<NodeId> claiming) {
+        return claiming.contains(node) && !lastHolder.equals(Optional.of(node));
     }
 
     /** Whether it is the address of a Kubernetes control plane. */
@@ -127,6 +141,7 @@ public record Vip(
             copy.claimed = claimed && (continues || (!deleted && news.isEmpty()));
             copy.added = Optional.of(news).filter(ips -> continues && !ips.isEmpty());
             copy.conflict = conflict.filter(c -> wanted.contains(c.address()));
+            copy.claimants = claimants.filter(any -> next.roleCheck().isPresent());
         });
     }
 
@@ -172,8 +187,20 @@ public record Vip(
         return with(copy -> copy.target = Optional.empty());
     }
 
+    Vip withClaimants(List<NodeId> nodes) {
+        return with(copy -> copy.claimants = asClaimants(nodes.stream()));
+    }
+
+    private Optional<List<NodeId>> asClaimants(Stream<NodeId> nodes) {
+        return Optional.of(nodes.distinct().sorted().toList())
+                .filter(all -> all.size() > 1 && definition.roleCheck().isPresent());
+    }
+
+    /** The former holder becomes a claimant, because it may return with the role that it had. */
     Vip withAssignment(Assignment next, Transition transition) {
         return with(copy -> {
+            copy.claimants = asClaimants(Stream.concat(
+                    claimantList().stream(), Stream.concat(lastHolder.stream(), Stream.of(transition.to()))));
             copy.assignment = Optional.of(next);
             copy.target = Optional.empty();
             copy.lastHolder = Optional.of(next.session().node());
@@ -249,6 +276,7 @@ public record Vip(
         private boolean claimed;
         private Optional<VipConflict> conflict;
         private Optional<List<InetAddress>> added;
+        private Optional<List<NodeId>> claimants;
 
         Copy(Vip from) {
             this.name = from.name;
@@ -264,6 +292,7 @@ public record Vip(
             this.claimed = from.claimed;
             this.conflict = from.conflict;
             this.added = from.added;
+            this.claimants = from.claimants;
         }
 
         Vip done() {
@@ -280,7 +309,8 @@ public record Vip(
                     lastTransition,
                     claimed,
                     conflict,
-                    added);
+                    added,
+                    claimants);
         }
     }
 }

@@ -143,6 +143,9 @@ final class VipRules {
         if (member.leaving()) {
             return state.refuse(RefusalCause.MEMBER_LEAVING);
         }
+        if (vip.isBarred(member.id(), vip.claimantList())) {
+            return state.refuse(RefusalCause.NOT_SELECTED);
+        }
         GrantNumber grant = state.nextGrant();
         Assignment assignment = new Assignment(
                 c.session(),
@@ -262,6 +265,16 @@ final class VipRules {
             return state.refuse(RefusalCause.NOT_ASSIGNED);
         }
         return ClusterState.accept(state.withVip(vip.withStay(c.stay())));
+    }
+
+    static Applied recordClaimants(ClusterState state, Command.RecordClaimants c) {
+        Vip vip = standing(state, c.vip()).orElse(null);
+        if (vip == null) {
+            return state.refuse(RefusalCause.UNKNOWN_VIP);
+        }
+        return vip.claimantList().equals(c.before())
+                ? ClusterState.accept(state.withVip(vip.withClaimants(c.claimants())))
+                : state.refuse(RefusalCause.NOT_AS_EXPECTED);
     }
 
     static Applied reportConflict(ClusterState state, Command.ReportConflict c) {

@@ -13,13 +13,16 @@ import dev.quorumvip.agent.runtime.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,9 @@ public final class EligibilityReporter {
 
     /** How often the interfaces are checked, in case an event was missed. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+    /** After a boot, a service may start this much later than the agent, and then have its former role. */
+    public static final Duration SERVICE_STARTS_WITHIN = Duration.ofSeconds(30);
 
     /** Runs health checks, and reports changes with {@link EligibilityReporter#healthChanged}. */
     @FunctionalInterface
@@ -65,7 +71,15 @@ public final class EligibilityReporter {
     private final Interfaces interfaces;
     private final Voters voters;
 
+    private final boolean witness;
+
     private final Alarm look;
+    private final Alarm started;
+    private final LongSupplier startingNanosLeft;
+
+    /** The keys of the checks that have passed at some time since the agent started. */
+    private final Set<String> passedOnce = new HashSet<>();
+
     private final Map<String, VipHealth> health = new HashMap<>();
     private final Map<String, Long> failingSince = new HashMap<>();
     private SortedMap<String, Defined> definitions = new TreeMap<>();
@@ -84,15 +98,22 @@ public final class EligibilityReporter {
     private long newest;
     private long sequence;
 
-    /** @param timing this node's lease timing */
+    /**
+     * @param timing this node's lease timing
+     * @param witness whether this node runs no checks, and so has no role
+     */
     public EligibilityReporter(
-            AgentLoop loop, LeaseTiming timing, Checks checks, Interfaces interfaces, Voters voters) {
+            AgentLoop loop, LeaseTiming timing, Checks checks, Interfaces interfaces, Voters voters, boolean witness) {
+        this.witness = witness;
         this.timing = timing;
         this.checks = checks;
         this.interfaces = interfaces;
         this.voters = voters;
 
         this.look = new Alarm(loop, this::look);
+        this.started = new Alarm(loop, this::changed);
+        long startingUntil = loop.now() + SERVICE_STARTS_WITHIN.toNanos();
+        this.startingNanosLeft = () -> startingUntil - loop.now();
     }
 
     /**
@@ -137,8 +158,10 @@ public final class EligibilityReporter {
             if (!counting.isEmpty()) {
                 wanted.put(name, counting);
             }
-            defined.definition().weighted().forEach(check -> wanted.put(weighted(name, check), List.of(check)));
+            defined.definition().weighted().forEach(check -> wanted.put(keyOf(name, check), List.of(check)));
+            defined.definition().roleCheck().ifPresent(check -> wanted.put(keyOf(name, check), List.of(check)));
         });
+        passedOnce.retainAll(wanted.keySet());
         health.keySet().retainAll(wanted.keySet());
         failingSince.keySet().retainAll(wanted.keySet());
         if (!wanted.equals(watched)) {
@@ -147,14 +170,17 @@ public final class EligibilityReporter {
         }
     }
 
-    /** The key for the result of a weighted check. It cannot collide with a VIP name. */
-    private static String weighted(String vip, HealthCheck check) {
+    /** The key for the result of a weighted check or a role check. It cannot collide with a VIP name. */
+    private static String keyOf(String vip, HealthCheck check) {
         return vip + "/" + check.name();
     }
 
-    /** Records a change in a VIP's health on this node, or in the result of a weighted check. */
+    /** Records a change in a VIP's health on this node, or in the result of a check that has its own key. */
     public void healthChanged(String vip, VipHealth now) {
         if (watched.containsKey(vip) && health.put(vip, now) != now) {
+            if (now == VipHealth.PASSING) {
+                passedOnce.add(vip);
+            }
             changed();
         }
     }
@@ -194,7 +220,17 @@ public final class EligibilityReporter {
 
     /** When the VIP's application stopped working, by the monotonic clock; empty unless its checks fail on this node. */
     public Optional<Long> failingSince(String vip) {
-        return Optional.ofNullable(failingSince.get(vip));
+        return decisiveKeys(vip)
+                .flatMap(key -> Stream.ofNullable(failingSince.get(key)))
+                .min((a, b) -> Long.signum(a - b));
+    }
+
+    /** The keys of the checks that must pass for this node to hold the VIP. */
+    private Stream<String> decisiveKeys(String vip) {
+        Stream<String> role = Stream.ofNullable(definitions.get(vip))
+                .flatMap(defined -> defined.definition().roleCheck().stream())
+                .map(check -> keyOf(vip, check));
+        return Stream.concat(Stream.of(vip), role).filter(watched::containsKey);
     }
 
     /** Called when this node's interfaces or their addresses change. Bursts of changes are batched. */
@@ -229,15 +265,14 @@ public final class EligibilityReporter {
     /** For each VIP with health checks here, whether they pass; empty while that is not known. */
     public Map<String, Optional<Boolean>> passing() {
         Map<String, Optional<Boolean>> passing = new HashMap<>();
-        watched.keySet().stream()
-                .filter(vip -> definitions.containsKey(vip))
-                .forEach(vip -> passing.put(
-                        vip,
-                        switch (health(vip)) {
-                            case PASSING -> Optional.of(true);
-                            case FAILING -> Optional.of(false);
-                            case UNKNOWN -> Optional.empty();
-                        }));
+        for (String vip : definitions.keySet()) {
+            List<VipHealth> all = decisiveKeys(vip).map(this::health).toList();
+            if (all.contains(VipHealth.FAILING)) {
+                passing.put(vip, Optional.of(false));
+            } else if (!all.isEmpty()) {
+                passing.put(vip, all.contains(VipHealth.UNKNOWN) ? Optional.empty() : Optional.of(true));
+            }
+        }
         return passing;
     }
 
@@ -249,9 +284,34 @@ public final class EligibilityReporter {
                         .map(Defined::definition)
                         .anyMatch(d -> d.needsEligibility() || !d.ports().isEmpty())) {
             List<Inability> inabilities = new ArrayList<>();
-            definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
+            definitions.forEach((name, defined) -> {
+                inability(name, defined).ifPresent(inabilities::add);
+                defined.definition()
+                        .roleCheck()
+                        .flatMap(check -> lackOfRole(keyOf(name, check)))
+                        .ifPresent(why -> inabilities.add(new Inability(defined.number(), why)));
+            });
             voters.tell(++sequence, newest, inabilities);
         }
+    }
+
+    /** Empty if the role check passes. */
+    private Optional<InabilityReason> lackOfRole(String key) {
+        if (witness) {
+            return Optional.of(InabilityReason.NO_ROLE);
+        }
+        return switch (health(key)) {
+            case PASSING -> Optional.empty();
+            case UNKNOWN -> Optional.of(InabilityReason.ROLE_UNCHECKED);
+            case FAILING -> {
+                long left = startingNanosLeft.getAsLong();
+                if (left <= 0 || passedOnce.contains(key)) {
+                    yield Optional.of(InabilityReason.NO_ROLE);
+                }
+                started.within(Duration.ofNanos(left));
+                yield Optional.of(InabilityReason.NO_ROLE_YET);
+            }
+        };
     }
 
     private void look() {
@@ -314,7 +374,7 @@ public final class EligibilityReporter {
 
     private int loweredBy(String name, VipDefinition definition) {
         return definition.weighted().stream()
-                .filter(check -> health(weighted(name, check)) == VipHealth.FAILING)
+                .filter(check -> health(keyOf(name, check)) == VipHealth.FAILING)
                 .mapToInt(check -> -check.weight())
                 .sum();
     }

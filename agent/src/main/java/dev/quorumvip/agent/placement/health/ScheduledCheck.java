@@ -133,6 +133,7 @@ final class ScheduledCheck {
                 lastResult,
                 lastAt,
                 passed,
-                failed);
+                failed,
+                check.isRole() ? Boolean.TRUE : null);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Vip;
@@ -35,7 +36,8 @@ record VoteClaim(boolean dependable, boolean serves, boolean healthy) implements
         // A missing result does not count against a holder, or each new VIP would be a reason to move.
         Predicate<Vip> passes = vip -> !vip.definition().needsEligibility()
                 || report.filter(known -> known.covers(vip.number()))
-                        .map(known -> passes(known.inability(vip.number()), serves))
+                        .map(known -> passes(known.inability(vip.number()).map(Inability::reason), serves)
+                                && passes(known.lackOfRole(vip.number()), serves))
                         .orElse(serves);
         boolean couldServe = peers.of(member.id()).filter(LastRenewal::eligible).isPresent()
                 && (state.vips().isEmpty() || selecting.stream().anyMatch(passes));
@@ -47,11 +49,11 @@ record VoteClaim(boolean dependable, boolean serves, boolean healthy) implements
                 serves && selecting.stream().allMatch(passes));
     }
 
-    private static boolean passes(Optional<Inability> inability, boolean ifUnchecked) {
+    private static boolean passes(Optional<InabilityReason> inability, boolean ifUnchecked) {
         return inability
-                .map(reported -> switch (reported.reason()) {
+                .map(reason -> switch (reason) {
                     case LOWERED -> true;
-                    case UNCHECKED -> ifUnchecked;
+                    case UNCHECKED, ROLE_UNCHECKED -> ifUnchecked;
                     default -> false;
                 })
                 .orElse(true);

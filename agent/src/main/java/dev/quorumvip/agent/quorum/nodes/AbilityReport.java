@@ -3,6 +3,7 @@ package dev.quorumvip.agent.quorum.nodes;
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.protocol.Message.Abilities;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,11 +18,14 @@ public final class AbilityReport {
 
     private final long sequence;
     private final long upTo;
+    private final long arrivedNanos;
     private final Set<Integer> pages = new HashSet<>();
     private final Map<DefinitionNumber, Inability> inabilities = new HashMap<>();
+    private final Map<DefinitionNumber, InabilityReason> roles = new HashMap<>();
     private final Map<DefinitionNumber, Long> ableSince = new HashMap<>();
 
-    AbilityReport(long sequence, long upTo) {
+    AbilityReport(long sequence, long upTo, long arrivedNanos) {
+        this.arrivedNanos = arrivedNanos;
         this.sequence = sequence;
         this.upTo = upTo;
     }
@@ -36,6 +40,16 @@ public final class AbilityReport {
         return Optional.ofNullable(inabilities.get(definition));
     }
 
+    /** Why the node does not have the role of the VIP's role check; empty if it has, or if there is no such check. */
+    public Optional<InabilityReason> lackOfRole(DefinitionNumber definition) {
+        return Optional.ofNullable(roles.get(definition));
+    }
+
+    /** When the first page arrived for the first time. */
+    public long arrivedNanos() {
+        return arrivedNanos;
+    }
+
     /** When the VIP's last inability ended; empty if it had none, or still has one. */
     public Optional<Long> ableSince(DefinitionNumber definition) {
         return Optional.ofNullable(ableSince.get(definition));
@@ -48,7 +62,13 @@ public final class AbilityReport {
     /** Adds a page. Returns whether all pages have arrived. */
     boolean add(Abilities page) {
         pages.add(page.page());
-        page.inabilities().forEach(inability -> inabilities.put(inability.definition(), inability));
+        for (Inability inability : page.inabilities()) {
+            if (inability.reason().isAboutRole()) {
+                roles.put(inability.definition(), inability.reason());
+            } else {
+                inabilities.put(inability.definition(), inability);
+            }
+        }
         return pages.size() >= page.pages();
     }
 

@@ -142,7 +142,7 @@ public final class NodeTable {
         Optional<AbilityReport> former = valid(row, row.abilities, now);
         AbilityReport next = valid(row, row.newestAbilities, now)
                 .filter(begun -> begun.sequence() >= page.sequence())
-                .orElseGet(() -> new AbilityReport(page.sequence(), page.upTo()));
+                .orElseGet(() -> new AbilityReport(page.sequence(), page.upTo(), now));
         if (next.sequence() > page.sequence()) {
             return false;
         }

@@ -155,7 +155,12 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
         this.retry = new Alarm(parts.loop(), this::bringInLine);
         this.abilities = new EligibilityReporter(
-                parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
+                parts.loop(),
+                parts.timing(),
+                parts.checks(),
+                keeper::withoutInterface,
+                messenger::tellAbilities,
+                parts.nodeDefault().isNone());
         this.rehearsal = new Rehearsal(parts, keeper, session::lease, abilities::cannotTake);
         this.downtimes = new DowntimeReport(parts.loop(), abilities::failingSince, messenger::tellDowntimes);
     }

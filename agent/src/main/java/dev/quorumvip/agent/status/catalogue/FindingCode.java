@@ -23,6 +23,8 @@ public enum FindingCode {
     VIP_PAUSED(Severity.WARNING),
     VIP_STAYS(Severity.WARNING),
     VIP_REACH_UNKNOWN(Severity.WARNING),
+    VIPS_NOT_APART(Severity.WARNING),
+    ROLE_CONFLICT(Severity.CRITICAL),
     NO_STANDBY(Severity.INFO),
     STANDBY_UNABLE(Severity.WARNING),
     HEALTH_CHECK_FAILS(Severity.WARNING),

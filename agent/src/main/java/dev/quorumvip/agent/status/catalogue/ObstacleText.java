@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.status.catalogue;
 
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.api.Obstacle;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 /** Why nodes cannot hold a VIP, and what to do about it. */
 public final class ObstacleText {
     static final String OR = ". Or ";
+    static final String END_ROLE = "stop or demote the service on each node that should not have the role";
 
     private ObstacleText() {}
 
@@ -49,6 +51,12 @@ public final class ObstacleText {
             case NOT_READY -> "run 'quorumvip doctor' on " + nodes;
             case UNCHECKED -> "wait for the checks on " + nodes;
             case UNHEALTHY -> "run 'quorumvip health' on " + nodes + ", and fix what it reports";
+            case NO_ROLE -> "give one node the role, or see what 'quorumvip health' says on " + nodes;
+            case ROLE_CONFLICT -> END_ROLE;
+            case ROLE_DISPUTED ->
+                "let the agent on the other node run for " + EligibilityReporter.SERVICE_STARTS_WITHIN.toSeconds()
+                        + " s. If that node is gone for good, run 'quorumvip members remove NAME'";
+            case ROLE_UNCONFIRMED -> "wait for the checks on the other nodes";
             case OTHER_TIMING -> "change failover-profile on " + nodes;
             case NO_INTERFACE ->
                 "repair the interface on " + nodes + ", or exclude " + nodes + " from the virtual IP's nodes";

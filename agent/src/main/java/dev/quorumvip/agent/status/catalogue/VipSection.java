@@ -62,6 +62,23 @@ final class VipSection {
                         "clients may not reach " + Names.vips(vips) + " on node " + holder + ": the node "
                                 + obstacle.predicate(1),
                         ObstacleText.remedy(obstacle, List.of(holder), commands));
+            case VipTrouble.RoleConflict(var nodes, var lastHolder) ->
+                FindingCode.ROLE_CONFLICT.of(
+                        "several nodes have the role of " + Names.vips(vips) + ": " + Names.nodes(nodes)
+                                + " pass the role check, so "
+                                + lastHolder
+                                        .map(node -> "only the last holder, node " + node + ", may hold it")
+                                        .orElse("no node may hold it"),
+                        ObstacleText.END_ROLE);
+            case VipTrouble.NotApart(var group, var holder, var unavoidable) ->
+                FindingCode.VIPS_NOT_APART.of(
+                        unavoidable ? Severity.INFO : Severity.WARNING,
+                        "node " + holder + " holds several virtual IPs of the anti-affinity group " + group + ": "
+                                + Names.listed(vips)
+                                + (unavoidable ? ". The group has more virtual IPs than nodes" : ""),
+                        unavoidable
+                                ? "to keep them all apart, add a node"
+                                : "make another node eligible for one of them. They separate ten seconds later, unless they are paused");
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "

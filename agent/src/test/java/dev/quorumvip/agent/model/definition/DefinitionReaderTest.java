@@ -266,6 +266,18 @@ class DefinitionReaderTest {
     }
 
     @Test
+    void aVipHasOneRoleCheckWhichDoesNotAskTheVipItself() throws Exception {
+        assertThat(wrong("""
+                        {"address": "10.0.0.5/24", "healthChecks": [
+                          {"name": "a", "tcp": {"host": "10.0.0.5", "port": 1}, "role": true},
+                          {"name": "b", "tcp": {"port": 2}, "role": true}]}"""))
+                .extracting(FieldProblem::message)
+                .satisfiesExactly(
+                        second -> assertThat(second).contains("only one role check"),
+                        own -> assertThat(own).contains("'a' cannot stand for a role"));
+    }
+
+    @Test
     void theOwnersKindIsOmittedIfUnset() throws Exception {
         String owned = "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\",\"ownerGeneration\":1";
         VipDefinition marked = read(owned + ",\"ownerKind\":\"Service\"}");

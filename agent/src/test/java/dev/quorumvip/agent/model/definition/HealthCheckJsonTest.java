@@ -328,6 +328,12 @@ class HealthCheckJsonTest {
                         "{'name':'x','tcp':{'port':1},'startDelay':'61m'}",
                         ".startDelay: 'startDelay' is 61m, but must be 0s to 1h"),
                 arguments(
+                        "{'name':'x','tcp':{'port':1},'role':true,'weight':-1}",
+                        ".weight: a role check cannot have a weight, because only the node with the role may hold the virtual IP"),
+                arguments(
+                        "{'name':'x','tcp':{'port':1},'role':true,'nodes':['a']}",
+                        ".nodes: a role check runs on every node that may hold the virtual IP. Set the virtual IP's 'nodes' instead"),
+                arguments(
                         "{'name':'x','tcp':{'port':1},'weight':1}", ".weight: 'weight' is 1, but must be -1000 to 0"));
     }
 

@@ -101,6 +101,7 @@ class LogCodecTest {
     static List<Command> laterCommands() {
         return List.of(
                 new Command.RaiseLevel(new FeatureLevel(2)),
+                new Command.RecordClaimants("web", List.of(), List.of(ONE, TWO)),
                 new Command.RecordStay(
                         "web",
                         new GrantNumber(7),
@@ -194,6 +195,7 @@ class LogCodecTest {
         assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
                 .isEqualTo(
                         "{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":2},"
+                                + "{\"type\":\"record-claimants\",\"vip\":\"web\",\"before\":[],\"claimants\":[1,9007199254740991]},"
                                 + "{\"type\":\"record-stay\",\"vip\":\"web\",\"grant\":7,\"stay\":{\"despite\":\"UNHEALTHY\",\"reason\":\"PAUSED\"}},"
                                 + "{\"type\":\"confirm-amendment\",\"vip\":\"web\",\"grant\":7,\"revision\":3,\"unbound\":[\"192.0.2.6\"]}]}");
     }

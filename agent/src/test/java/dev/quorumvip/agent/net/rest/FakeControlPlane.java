@@ -389,8 +389,8 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public HealthReport health() {
         faultOrHang();
-        CheckStatus failing = new CheckStatus("primary", "http", "FAILING", START, "HTTP 503", START, 7, 3);
-        CheckStatus begun = new CheckStatus("db", "tcp", "UNKNOWN", START, null, null, 0, 0);
+        CheckStatus failing = new CheckStatus("primary", "http", "FAILING", START, "HTTP 503", START, 7, 3, null);
+        CheckStatus begun = new CheckStatus("db", "tcp", "UNKNOWN", START, null, null, 0, 0, null);
         return new HealthReport(
                 List.of(new VipHealthStatus("web", "FAILING", START, "primary: HTTP 503", List.of(failing, begun))));
     }

@@ -53,7 +53,8 @@ class EligibilityReporterTest {
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
             },
-            (sequence, upTo, inabilities) -> said.add(new Said(sequence, upTo, inabilities)));
+            (sequence, upTo, inabilities) -> said.add(new Said(sequence, upTo, inabilities)),
+            false);
 
     @AfterEach
     void close() {

@@ -372,7 +372,8 @@ class CheckSchedulerTest {
                                 "HTTP 500",
                                 Instant.EPOCH.plusMillis(1200),
                                 2,
-                                1))));
+                                1,
+                                null))));
         assertThat(bench.counted).containsExactly("TCP PASSED 3", "TCP PASSED 3", "TCP FAILED 4");
     }
 

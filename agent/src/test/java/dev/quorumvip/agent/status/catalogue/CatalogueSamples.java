@@ -124,6 +124,10 @@ final class CatalogueSamples {
                 new VipTrouble.StandbyUnable("b", Obstacle.CUT_OFF),
                 new VipTrouble.ReachUnknown("a", Obstacle.ISOLATED),
                 new VipTrouble.ReachUnknown("a", Obstacle.REACH_UNKNOWN),
+                new VipTrouble.RoleConflict(List.of("a", "b"), Optional.of("a")),
+                new VipTrouble.RoleConflict(List.of("a", "b"), Optional.empty()),
+                new VipTrouble.NotApart("dns", "a", false),
+                new VipTrouble.NotApart("dns", "a", true),
                 new VipTrouble.KeptWithoutQuorum()));
         Stream.of(VipTrouble.NodeList.values())
                 .forEach(list -> all.add(new VipTrouble.UnknownMembers(list, List.of("x"))));
