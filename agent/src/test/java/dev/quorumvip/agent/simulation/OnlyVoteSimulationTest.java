@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.testkit.NoLogging;
 import dev.quorumvip.api.ControlPlaneVip;
 import dev.quorumvip.api.MemberLabels;
@@ -140,7 +141,7 @@ class OnlyVoteSimulationTest {
         var settling = cluster.world.raft.withhold(Command.Settled.class::isInstance);
 
         cluster.machine(0).terminate();
-        cluster.world.time.pass(Duration.ofSeconds(6));
+        cluster.world.time.pass(Duration.ofSeconds(15));
         cluster.world.raft.release(change);
         cluster.world.time.pass(Duration.ofSeconds(6));
         assertThat(cluster.machine(0).runs()).isTrue();
@@ -157,7 +158,7 @@ class OnlyVoteSimulationTest {
 
         cluster.machine(0).terminate();
 
-        cluster.world.time.pass(Duration.ofSeconds(11));
+        cluster.world.time.pass(Departure.LIMIT.plusMillis(500));
         assertThat(cluster.machine(0).runs()).isFalse();
     }
 

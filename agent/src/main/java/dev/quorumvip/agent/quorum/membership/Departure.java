@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +28,7 @@ import org.slf4j.LoggerFactory;
  * After the stop has begun: notify the members, and ask whether they keep running. Repeat until the exit.
  * After a majority has answered that it keeps running: exit. That takes one round trip, and changes no voters.
  * Otherwise the leader may move votes to members that keep running ({@link VoterPlanner}). After the move: exit.
- * After it is clear that no vote can be moved, after {@link #STEP_LIMIT} without progress, or after {@link #LIMIT}: warn
- *     that the quorum will be lost, and exit.
+ * After it is clear that no vote can be moved, or after {@link #LIMIT}: warn that the quorum will be lost, and exit.
  * </pre>
  *
  * Only answers to this node's own request count, so if several agents stop at once, the last to ask knows of the others.
@@ -41,9 +39,6 @@ public final class Departure {
     /** With the hooks' 10 s, this is below the 45 s after which systemd or the kubelet kills the agent. */
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** The longest wait for one step of a move. A very busy machine is slow at each of them. */
-    private static final Duration STEP_LIMIT = Duration.ofSeconds(8);
-
     /** Moving a vote takes one promise and a few log entries. With a longer promise the move would not finish in time. */
     public static final Duration LONGEST_PROMISE = Duration.ofSeconds(5);
 
@@ -53,9 +48,6 @@ public final class Departure {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private record Answer(boolean stays, long at) {}
-
-    /** Changes with each step of a move. The log index does not tell, because failed attempts raise it too. */
-    private record Stage(Optional<VoterSet> voters, boolean settling, Set<NodeId> raft) {}
 
     private final NodeId self;
     private final UUID clusterId;
@@ -71,8 +63,6 @@ public final class Departure {
     private boolean waiting;
     private boolean dispensable;
     private long begunAt;
-    private Optional<Stage> stage = Optional.empty();
-    private long stageSince;
 
     /** When votes were last seen to move. */
     private long movingAt;
@@ -178,17 +168,9 @@ public final class Departure {
                 .filter(e -> e.getValue().stays && !VoterPlanner.isLeaving(state, e.getKey()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        Optional<Stage> reached = Optional.of(new Stage(
-                state.voters(),
-                state.settling().isPresent(),
-                Set.copyOf(consensus.raftMembers().keySet())));
-        if (!reached.equals(stage)) {
-            stage = reached;
-            stageSince = now;
-        }
         if (!state.founded() || !isNeeded(state, staying)) {
             end();
-        } else if (now - begunAt >= LIMIT.toNanos() || now - stageSince >= STEP_LIMIT.toNanos()) {
+        } else if (now - begunAt >= LIMIT.toNanos()) {
             giveUp(staying, "no other member replaced this node as a voter in time");
         } else if (membership.changing(state, now) && hasQuorum()) {
             movingAt = now;
