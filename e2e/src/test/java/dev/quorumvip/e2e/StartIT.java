@@ -92,7 +92,7 @@ class StartIT extends ClusterFixture {
         awaitTrue("the former address is gone", () -> !shows(node, "10.77.0.70"));
     }
 
-    /** As the systemd unit has it: another user, and no more than two capabilities. */
+    /** As in a Pod: another user, and no more than two capabilities. */
     @Test
     void needsNoRootButTwoCapabilities() throws IOException {
         Installation installed = Installation.create();

@@ -119,6 +119,11 @@ class StrayAddressIT {
         run(spare, "ip address del " + vip + "/24 dev " + Node.INTERFACE);
         type(other, vip + "/24");
         awaitRemedy("typed", other);
+        cluster.terminate(other);
+        assertThat(cluster.awaitEnd(other, PATIENCE)).hasValue(0);
+        cluster.restart(other);
+        assertThat(cluster.awaitReady(network.nodes(), PATIENCE)).isTrue();
+        awaitRemedy("typed", other);
         new Advice(cluster).followAdvice(other, FindingCode.ADDRESS_CONFLICT, "ip address del 10.77.0.71/24");
         awaitTrue("the conflict is over", () -> conflict("typed").isNull());
     }

@@ -19,6 +19,7 @@ import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
@@ -153,7 +154,8 @@ final class BoundVip implements AutoCloseable {
                 .lease()
                 .leaseDuration();
         try {
-            KernelFence fence = resources.add(NftFence.watched(table, Optional.empty(), copies, lease, clock));
+            KernelFence fence =
+                    resources.add(NftFence.watched(table, Optional.empty(), copies, FenceMemory.NONE, lease, clock));
             fence.cover(new KernelFence.Coverage(Set.of(bind.vip().ip()), Set.of()));
             return Optional.of(fence);
         } catch (NetlinkException e) {

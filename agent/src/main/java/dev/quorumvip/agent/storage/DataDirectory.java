@@ -2,6 +2,7 @@ package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.Generations;
@@ -50,6 +51,7 @@ public final class DataDirectory implements AutoCloseable {
     private final DurableRecord<Succession> succession;
     private final DurableRecord<RecoveryRecord> recovery;
     private final SessionSequence sessionSequence;
+    private final DurableRecord<FenceRecord> fenced;
     private @Nullable DurableRecord<SavedDefinitions> definitions;
 
     private DataDirectory(
@@ -63,6 +65,7 @@ public final class DataDirectory implements AutoCloseable {
         this.records = records;
         this.succession = succession;
         this.recovery = recovery;
+        this.fenced = RecordSet.fenced(path);
         this.sessionSequence = new SessionSequence(records.sessionSequence());
     }
 
@@ -212,6 +215,18 @@ public final class DataDirectory implements AutoCloseable {
     /** The addresses that this agent may have bound. Always has a value. */
     public DurableRecord<BoundRecord> bound() {
         return records.bound();
+    }
+
+    DurableRecord<FenceRecord> fenced() {
+        return fenced;
+    }
+
+    /** What the previous run fenced. Nothing unless this node is a member, because only its cluster can correct the record. */
+    public FenceRecord stillFenced() {
+        return fenced.value()
+                .filter(record ->
+                        membership().value().filter(member -> !member.removed()).isPresent())
+                .orElse(FenceRecord.NONE);
     }
 
     /**

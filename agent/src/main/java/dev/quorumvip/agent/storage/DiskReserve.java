@@ -84,8 +84,8 @@ public final class DiskReserve {
     }
 
     /**
-     * Releases a piece and takes it back, which shows without using up space that released space can be written. On ext4, it
-     * cannot if root has filled the blocks that are reserved for root.
+     * Releases a piece and takes it back, which shows without using up space that released space can be written. If root has filled
+     * the blocks that ext4 reserves for it, that needs CAP_SYS_RESOURCE.
      */
     void rehearse() throws IOException {
         synchronized (RESIZING) {

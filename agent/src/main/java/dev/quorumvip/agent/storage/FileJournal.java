@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.BoundRecord;
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.model.finding.DiskState;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -49,6 +50,7 @@ public final class FileJournal implements Journal, AutoCloseable {
     private final Waiting waiting = new Waiting();
     private volatile @Nullable StorageException refused;
     private final AtomicReference<@Nullable Supplier<BoundRecord>> newestBound = new AtomicReference<>();
+    private final AtomicReference<@Nullable FenceRecord> newestFenced = new AtomicReference<>();
     private final ExecutorService writer =
             Executors.newSingleThreadExecutor(Threads.essential("journal").factory());
 
@@ -127,6 +129,16 @@ public final class FileJournal implements Journal, AutoCloseable {
                 BoundRecord newest =
                         Objects.requireNonNull(newestBound.getAndSet(null)).get();
                 patiently(() -> directory.bound().write(newest));
+            });
+        }
+    }
+
+    /** Any thread may call this. As with {@link #bound}, only the newest record is written. */
+    public void fenced(FenceRecord record) {
+        if (newestFenced.getAndSet(record) == null) {
+            submit(() -> {
+                FenceRecord newest = Objects.requireNonNull(newestFenced.getAndSet(null));
+                patiently(() -> directory.fenced().write(newest));
             });
         }
     }

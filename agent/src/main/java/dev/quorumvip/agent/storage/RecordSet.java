@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.BoundRecord;
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.Generations;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
@@ -81,6 +82,10 @@ record RecordSet(
 
     static DurableRecord<HookRecord.Content> hooks(Path directory) {
         return openCopy(directory, HOOKS, HookRecord.Content.class);
+    }
+
+    static DurableRecord<FenceRecord> fenced(Path directory) {
+        return openCopy(directory, "fenced", FenceRecord.class);
     }
 
     /** It is only a copy, so a corrupt one is removed. */

@@ -18,9 +18,10 @@ class ServiceUnitTest {
     private static final Path PACKAGING = Path.of("..", "packaging");
 
     @Test
-    void grantsTwoCapabilitiesToAnUnprivilegedUser() throws IOException {
-        assertThat(words("CapabilityBoundingSet")).containsExactlyInAnyOrder("CAP_NET_ADMIN", "CAP_NET_RAW");
-        assertThat(words("AmbientCapabilities")).containsExactlyInAnyOrder("CAP_NET_ADMIN", "CAP_NET_RAW");
+    void grantsThreeCapabilitiesToAnUnprivilegedUser() throws IOException {
+        assertThat(words("CapabilityBoundingSet"))
+                .containsExactlyInAnyOrder("CAP_NET_ADMIN", "CAP_NET_RAW", "CAP_SYS_RESOURCE");
+        assertThat(words("AmbientCapabilities")).isEqualTo(words("CapabilityBoundingSet"));
         assertThat(words("User")).containsExactly("quorumvip");
         assertThat(words("NoNewPrivileges")).containsExactly("yes");
         assertThat(words("ProtectSystem")).containsExactly("strict");

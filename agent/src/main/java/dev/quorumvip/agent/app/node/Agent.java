@@ -56,6 +56,7 @@ import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.holder.StaleAddresses;
 import dev.quorumvip.agent.serving.hook.HookCall;
 import dev.quorumvip.agent.serving.hook.HookRunner;
@@ -231,7 +232,7 @@ public final class Agent implements AutoCloseable {
             List<StaleAddresses.Recorded> leftovers = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
                     .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
                     .toList();
-            Host.Kernel kernel = linux.takeOver(leftovers);
+            Host.Kernel kernel = linux.takeOver(leftovers, new FenceMemory(data.stillFenced(), journal::fenced));
             kernel.fence()
                     .layers()
                     .forEach(layer -> metrics.fenceLayer(

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.linux.nftables.OwnerSocket;
 import dev.quorumvip.agent.linux.nftables.RetriedFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.local.Fence;
 import java.io.IOException;
 import java.util.Optional;
@@ -26,7 +27,8 @@ final class FenceSetup {
      *
      * @throws AgentStartException if the kernel fence is required and cannot be armed
      */
-    static Fence arm(AgentConfig config, OwnerSocket copies, MonotonicClock clock) throws AgentStartException {
+    static Fence arm(AgentConfig config, OwnerSocket copies, FenceMemory memory, MonotonicClock clock)
+            throws AgentStartException {
         if (config.iface().isNone()) {
             return Fence.byAddressLifetime(config.timing(), "a witness holds no VIPs");
         }
@@ -39,6 +41,7 @@ final class FenceSetup {
                 table,
                 Optional.of(config.bindCluster().ip()),
                 copies,
+                memory,
                 config.timing().leaseDuration(),
                 clock);
         try {

@@ -21,6 +21,7 @@ import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.holder.StaleAddresses;
@@ -78,13 +79,14 @@ final class LinuxKernel {
      *
      * @param recorded the addresses that were still bound when that run ended
      */
-    Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded) throws IOException, AgentStartException {
+    Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded, FenceMemory memory)
+            throws IOException, AgentStartException {
         link = removeAddresses(recorded);
         removeRoutes();
         if (!config.iface().isNone()) {
             copies = OwnerSocket.open(FenceSetup.tableOf(config));
         }
-        Fence armed = FenceSetup.arm(config, copies, clock);
+        Fence armed = FenceSetup.arm(config, copies, memory, clock);
         fence = Optional.of(armed);
         return new Host.Kernel(
                 addresses,

@@ -2,7 +2,10 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.runtime.Threads;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -65,6 +68,7 @@ final class FenceWatch implements AutoCloseable {
     private final NftChannel kernel;
     private final Ruleset ruleset;
     private final MachineNat nat;
+    private final FenceMemory memory;
     private final ScheduledExecutorService worker;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean doubted = new AtomicBoolean();
@@ -74,7 +78,7 @@ final class FenceWatch implements AutoCloseable {
     private final Map<InetAddress, Long> moved = new ConcurrentHashMap<>();
 
     private volatile Coverage coverage = new Coverage(Set.of(), Set.of());
-    private volatile Set<InetAddress> toBlock = Set.of();
+    private volatile Set<InetAddress> toBlock;
     private volatile boolean covered;
     private volatile boolean current;
     private volatile Set<InetAddress> ofKubeProxy = Set.of();
@@ -82,6 +86,7 @@ final class FenceWatch implements AutoCloseable {
 
     // Confined to the worker thread.
     private Set<InetAddress> inherited = Set.of();
+    private FenceRecord stored;
     private @Nullable RulesetEvents events;
     private int roundsCurrent;
     private int othersCommits;
@@ -94,7 +99,11 @@ final class FenceWatch implements AutoCloseable {
      * @param kernel the fence's channel, which the fence closes
      * @param worker has one thread, and is shut down by {@link #close}
      */
-    FenceWatch(NftFence fence, NftChannel kernel, Ruleset ruleset, ScheduledExecutorService worker) {
+    FenceWatch(
+            NftFence fence, NftChannel kernel, Ruleset ruleset, FenceMemory memory, ScheduledExecutorService worker) {
+        this.memory = memory;
+        this.stored = memory.before();
+        this.toBlock = stored.blocked();
         this.worker = worker;
         this.fence = fence;
         this.table = kernel.tables().getFirst();
@@ -214,6 +223,7 @@ final class FenceWatch implements AutoCloseable {
             fence.recoverIfIdle();
         }
         update();
+        store();
     }
 
     private void update() throws NetlinkException {
@@ -222,6 +232,18 @@ final class FenceWatch implements AutoCloseable {
         } finally {
             release();
         }
+    }
+
+    private void store() {
+        Set<InetAddress> blocked = blockable();
+        if (!stored.fenced().equals(fence.fenced()) || !stored.blocked().equals(blocked)) {
+            stored = new FenceRecord(fence.fenced(), blocked);
+            memory.store().accept(stored);
+        }
+    }
+
+    private Set<InetAddress> blockable() {
+        return toBlock.stream().filter(this::isToBeFenced).collect(Collectors.toSet());
     }
 
     private void restoreIfLost() throws NetlinkException {
@@ -253,7 +275,7 @@ final class FenceWatch implements AutoCloseable {
                 fence.repair(kernel, ruleset);
             }
         }
-        fence.blockNow(toBlock.stream().filter(this::isToBeFenced).collect(Collectors.toSet()));
+        fence.blockNow(blockable());
         keepTrackingChains();
         deleteOutdatedConnections();
     }
@@ -385,6 +407,26 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
+    /** An agent that restarts must not let a stray address answer meanwhile. All others may be given to another program at once. */
+    private void blockOnlyStrays() throws NetlinkException {
+        Set<InetAddress> strays = blockable();
+        toBlock = Set.of();
+        strays.retainAll(RtnlAddressTable.localAddresses());
+        toBlock = strays;
+        if (!strays.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue(
+                            "addresses",
+                            CommaList.of(strays.stream()
+                                    .map(InetAddress::getHostAddress)
+                                    .toList()))
+                    .addKeyValue("for_s", FenceTable.WITHOUT_AGENT.toSeconds())
+                    .log(
+                            "another program has added VIPs to this machine, and they stay blocked after the agent has stopped. "
+                                    + "To serve them without the cluster, run 'quorumvip clear'");
+        }
+    }
+
     /** Stops the worker after a final update. */
     @Override
     public void close() {
@@ -395,7 +437,7 @@ final class FenceWatch implements AutoCloseable {
             if (events != null) {
                 events.close();
             }
-            toBlock = Set.of();
+            attempt(this::blockOnlyStrays);
             moved.replaceAll((ip, since) -> since - ROUNDS_UNTIL_GONE);
             attempt(() -> {
                 update();

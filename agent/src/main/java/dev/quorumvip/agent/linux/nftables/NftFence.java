@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.runtime.Threads;
 import dev.quorumvip.agent.serving.address.AddressFamily;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.status.catalogue.FenceText;
 import java.net.InetAddress;
@@ -129,7 +130,12 @@ public final class NftFence implements KernelFence {
      * @param owner the agent's cluster address; empty for an elector
      */
     public static NftFence watched(
-            String table, Optional<InetAddress> owner, OwnerSocket copies, Duration lease, MonotonicClock clock)
+            String table,
+            Optional<InetAddress> owner,
+            OwnerSocket copies,
+            FenceMemory memory,
+            Duration lease,
+            MonotonicClock clock)
             throws NetlinkException {
         Ruleset ruleset = new Ruleset();
         try {
@@ -138,7 +144,10 @@ public final class NftFence implements KernelFence {
             NftChannel transactions = copies.channel(table);
             NftFence fence = connect(transactions, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(fence.create(), transactions, ruleset, Threads.scheduler("fence"));
+            fence.fenced.addAll(memory.before().fenced());
+            fence.blocked.addAll(memory.before().blocked());
+            FenceWatch watch =
+                    new FenceWatch(fence.create(), transactions, ruleset, memory, Threads.scheduler("fence"));
             fence.watch = watch;
             watch.start();
             return fence;
@@ -497,7 +506,7 @@ public final class NftFence implements KernelFence {
             watch.close();
         }
         try {
-            if (guarded.isEmpty()) {
+            if (withGates().isEmpty()) {
                 transactions.commit(fenced.isEmpty() ? FenceTable.gone(PacketFamily.ALL) : FenceTable.AGENT_HAS_LEFT);
             }
         } catch (NetlinkException e) {

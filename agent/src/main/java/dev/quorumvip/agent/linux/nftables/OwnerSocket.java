@@ -57,6 +57,9 @@ public final class OwnerSocket implements AutoCloseable {
         BatchSocket socket = null;
         try {
             socket = inherited.isPresent() ? BatchSocket.inherited(inherited.getAsInt()) : BatchSocket.open();
+            if (hasUnownedCopy(table)) {
+                removeCopies(socket, table);
+            }
             requireReadableCopy(socket, copyOf(table));
             requireLoadableRuleset(environment);
             return new OwnerSocket(socket);
@@ -70,6 +73,14 @@ public final class OwnerSocket implements AutoCloseable {
                 socket.close();
             }
             return NONE;
+        }
+    }
+
+    /** A ruleset that was saved as JSON has the copies' real names, and nft loads them without an owner. */
+    private static boolean hasUnownedCopy(String table) throws NetlinkException {
+        try (Ruleset ruleset = new Ruleset()) {
+            return ruleset.tablesWithout(Nft.NFT_TABLE_F_OWNER).stream()
+                    .anyMatch(found -> found.name().equals(copyOf(table)));
         }
     }
 

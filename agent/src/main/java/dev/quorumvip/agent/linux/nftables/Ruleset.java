@@ -39,13 +39,15 @@ final class Ruleset implements AutoCloseable {
 
     /** The tables that are not dormant. */
     List<Table> tables() throws NetlinkException {
+        return tablesWithout(Nft.NFT_TABLE_F_DORMANT);
+    }
+
+    List<Table> tablesWithout(int flag) throws NetlinkException {
         return kernel.ask(
                 dump(Nft.NFT_MSG_GETTABLE, 0),
                 (family, table) -> new Table(
                         family,
-                        (table.number(Nft.NFTA_TABLE_FLAGS) & Nft.NFT_TABLE_F_DORMANT) == 0
-                                ? table.text(Nft.NFTA_TABLE_NAME)
-                                : ""),
+                        (table.number(Nft.NFTA_TABLE_FLAGS) & flag) == 0 ? table.text(Nft.NFTA_TABLE_NAME) : ""),
                 table -> !table.name().isEmpty());
     }
 

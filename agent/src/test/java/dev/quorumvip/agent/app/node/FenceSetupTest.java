@@ -11,6 +11,7 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.OwnerSocket;
 import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.serving.local.Fence;
@@ -134,7 +135,7 @@ class FenceSetupTest {
 
     private Fence arm(String mode) throws Exception {
         AgentConfig config = config(mode);
-        return net.inNear(() -> FenceSetup.arm(config, OwnerSocket.NONE, System::nanoTime));
+        return net.inNear(() -> FenceSetup.arm(config, OwnerSocket.NONE, FenceMemory.NONE, System::nanoTime));
     }
 
     private AgentConfig config(String mode) throws Exception {

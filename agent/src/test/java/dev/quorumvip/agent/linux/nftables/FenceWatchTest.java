@@ -3,6 +3,7 @@ package dev.quorumvip.agent.linux.nftables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.finding.FenceFault;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;
@@ -101,7 +102,8 @@ class FenceWatchTest {
                 Socket _ = net.inFar(() -> new Socket(WEB, 80));
                 Socket _ = listener.accept();
                 NftChannel kernel = net.inNear(() -> NftChannel.open(TABLE));
-                FenceWatch watch = net.inNear(() -> new FenceWatch(fence, kernel, new Ruleset(), worker))) {
+                FenceWatch watch =
+                        net.inNear(() -> new FenceWatch(fence, kernel, new Ruleset(), FenceMemory.NONE, worker))) {
             Callable<Set<InetAddress>> round = () -> {
                 watch.round();
                 return tables.fencedVips();
@@ -162,8 +164,8 @@ class FenceWatchTest {
     }
 
     private NftFence start() throws Exception {
-        return net.inNear(
-                () -> NftFence.watched(TABLE, Optional.empty(), OwnerSocket.NONE, PATIENCE, System::nanoTime));
+        return net.inNear(() -> NftFence.watched(
+                TABLE, Optional.empty(), OwnerSocket.NONE, FenceMemory.NONE, PATIENCE, System::nanoTime));
     }
 
     private void awaitFenced(Set<InetAddress> expected) throws Exception {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.model.cluster.Port;
+import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.DatagramPacket;
@@ -24,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -204,7 +207,7 @@ class FlushKernelTest {
     }
 
     @Test
-    void aBlockedAddressIsServedOnlyWithAGrantAndAfterACleanStop() throws Exception {
+    void aBlockedAddressIsServedOnlyWithAGrant() throws Exception {
         NftFence fence = fence(open(() -> OwnerSocket.open(TABLE)));
         AgentTables tables = open(AgentTables::open);
         List<InetAddress> ips = List.of(VIP, SIX);
@@ -221,8 +224,65 @@ class FlushKernelTest {
         fence.block(Set.of(VIP));
         await(() -> !tables.guarded(TABLE).contains(SIX));
         assertThat(reaches(SIX, OPEN)).isTrue();
+    }
+
+    @Test
+    void aCleanStopLeavesOnlyTheAddressesBlockedThatAreOnTheMachine() throws Exception {
+        net.ipNear("address delete 2001:db8::10/128 dev eth0");
+        NftFence fence = fence(OwnerSocket.NONE);
+        AgentTables tables = open(AgentTables::open);
+        fence.block(Set.of(VIP, SIX));
+        await(() -> tables.guarded(TABLE).containsAll(List.of(VIP, SIX)));
+
         fence.close();
-        assertThat(reaches(VIP, OPEN)).isTrue();
+
+        net.ipNear("address add 2001:db8::10/128 dev eth0 nodad noprefixroute");
+        assertThat(reaches(VIP, OPEN)).isFalse();
+        assertThat(reaches(SIX, OPEN)).isTrue();
+    }
+
+    @Test
+    void afterABootTheFirstTablesFenceWhatThePreviousRunStored() throws Exception {
+        AtomicReference<FenceRecord> stored = new AtomicReference<>(FenceRecord.NONE);
+        NftFence first = fence(OwnerSocket.NONE, new FenceMemory(FenceRecord.NONE, stored::set));
+        first.cover(new Coverage(Set.of(VIP, SIX), Set.of()));
+        first.block(Set.of(VIP));
+        FenceRecord both = new FenceRecord(Set.of(VIP, SIX), Set.of(VIP));
+        await(() -> both.equals(stored.get()));
+        first.close();
+        nft("flush ruleset");
+
+        NftFence second = fence(OwnerSocket.NONE, new FenceMemory(both, stored::set));
+
+        assertThat(open(AgentTables::open).fencedVips()).containsExactlyInAnyOrder(VIP, SIX);
+        assertThat(reaches(VIP, OPEN)).isFalse();
+        assertThat(reaches(SIX, OPEN)).isTrue();
+        second.block(Set.of());
+        await(() -> new FenceRecord(Set.of(VIP, SIX), Set.of()).equals(stored.get()));
+        await(() -> reaches(VIP, OPEN));
+    }
+
+    /** At a boot, nothing owns the tables of a JSON dump. */
+    @Test
+    @Tag("owned-tables")
+    void aRulesetThatWasSavedAsJsonLoadsAtABootAndItsCopiesAreReplaced() throws Exception {
+        OwnerSocket before = ownerSocket(OptionalInt.empty());
+        NftFence earlier = fence(before);
+        nft("add table inet firewall");
+        Path saved = Files.writeString(directory.resolve("nftables.json"), nft("-j list ruleset"));
+        earlier.close();
+        before.close();
+        nft("flush ruleset");
+
+        nft("-j -f " + saved);
+
+        assertThat(nft("list tables")).contains("table inet firewall");
+        NftFence fence = fence(ownerSocket(OptionalInt.empty()));
+        assertThat(fence.guard(List.of(VIP))).isTrue();
+        synchronized (fence) {
+            nft("flush ruleset");
+            assertThat(reaches(VIP, OPEN)).isFalse();
+        }
     }
 
     private void assumeOwnedTables() throws Exception {
@@ -250,7 +310,11 @@ class FlushKernelTest {
     }
 
     private NftFence fence(OwnerSocket copies) throws Exception {
-        return open(() -> NftFence.watched(TABLE, Optional.empty(), copies, LEASE, System::nanoTime));
+        return fence(copies, FenceMemory.NONE);
+    }
+
+    private NftFence fence(OwnerSocket copies, FenceMemory memory) throws Exception {
+        return open(() -> NftFence.watched(TABLE, Optional.empty(), copies, memory, LEASE, System::nanoTime));
     }
 
     private <T extends AutoCloseable> T open(Callable<T> opening) throws Exception {

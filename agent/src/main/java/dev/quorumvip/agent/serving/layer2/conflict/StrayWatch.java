@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,7 @@ final class StrayWatch {
     private Set<InetAddress> ips = Set.of();
     private List<StrayAddress> strays = List.of();
     private Supplier<ClaimedAddresses> claims = () -> ClaimedAddresses.NONE;
-    private ClaimedAddresses claimed = ClaimedAddresses.NONE;
+    private @Nullable ClaimedAddresses claimed;
     private Set<String> over = Set.of();
 
     StrayWatch(AgentLoop loop, StrayAddresses addresses, AddressTable local, SegmentMonitor segment) {
@@ -122,7 +123,10 @@ final class StrayWatch {
         List<StrayAddress> before = strays;
         try {
             strays = vips.isEmpty() ? List.of() : addresses.of(vips);
-            segment.block(claimed.ips().isEmpty() ? Set.of() : claimed.toBlock(strays, local.list()));
+            // Until the claims are known, the fence blocks what the previous run blocked.
+            if (claimed != null) {
+                segment.block(claimed.ips().isEmpty() ? Set.of() : claimed.toBlock(strays, local.list()));
+            }
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("cannot list addresses to look for stray VIPs");
             look.within(SegmentMonitor.TELL_AGAIN);
