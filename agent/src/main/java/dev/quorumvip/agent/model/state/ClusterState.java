@@ -148,7 +148,7 @@ public record ClusterState(
         };
     }
 
-    /** Logs below the base level contain commands that no leader appends at their level any more. */
+    /** Commands up to the base level always apply, because an old log may contain them before its level has risen. */
     private boolean mayApply(Command command) {
         return FeatureLevel.BASE.covers(command.neededLevel()) || level().covers(command.neededLevel());
     }

@@ -203,7 +203,7 @@ final class UpgradeGate {
                 supporting.add(entry.getKey());
             } else if (isRecent(peer.heardAt)
                     && peer.heardAt.getAsLong() - peer.unconfirmedSince >= ANSWER_DUE.toNanos()) {
-                // The first release does not answer at all, so any datagram has to count.
+                // An agent at level 1 never answers, so any datagram counts.
                 running.add(entry.getKey());
             } else {
                 answerPending |= isRecent(peer.heardAt) || isRecent(OptionalLong.of(peer.askedSince));
