@@ -89,7 +89,7 @@ class RestAccessIT {
             }
             cluster.awaitTrue(
                     "the command is refused",
-                    () -> curl(machine, NOBODY, LOCAL + "/v1/health").contains("not allowed"));
+                    () -> curl(machine, ROOT, LOCAL + "/v1/status").contains("not allowed"));
             assertThat(curl(
                             machine,
                             NOBODY,
