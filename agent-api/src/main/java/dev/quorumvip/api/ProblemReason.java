@@ -82,6 +82,8 @@ public enum ProblemReason {
     FEATURE_LEVEL,
     /** 409: a majority of the voters answers, so the cluster cannot be recovered. */
     MAJORITY_ANSWERS,
+    /** 409: the cluster's definitions would exceed their size limit. */
+    STATE_FULL,
     /** 409: the change contradicts the cluster's present state. */
     CONFLICT,
     /** 412: the request has a condition, and what it names has changed. Read it again. */

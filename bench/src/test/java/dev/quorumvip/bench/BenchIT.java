@@ -53,6 +53,8 @@ class BenchIT {
         // The shorter leases of other profiles may run out on a busy machine, and the virtual IPs are spread otherwise
         // then.
         int exit = ScaleBench.execute(
+                "--parts",
+                "failovers",
                 "--vips",
                 "6",
                 "--profile",
@@ -77,6 +79,23 @@ class BenchIT {
         assertThat(cells.get(11)).as("interrupted").isEqualTo("0, 0");
         assertThat(output.resolve("scale.svg")).isNotEmptyFile();
         assertThat(namespacesOfThisThread()).isSubsetOf(before);
+    }
+
+    @Test
+    @Tag("size")
+    void timesCommandsAndFollowsMemory(@TempDir Path output) throws Exception {
+        assertThat(ScaleBench.execute(
+                        "--parts=operations,memory",
+                        "--vips=3",
+                        "--nodes=3",
+                        "--changes=100",
+                        "--profile=conservative",
+                        "--output=" + output))
+                .isZero();
+
+        assertThat(Files.readString(output.resolve("operations.md")))
+                .containsPattern("\\| 3 \\| yes (\\| \\d+ \\(\\d+\\) ){7}\\| \\d+ \\|");
+        assertThat(Files.readString(output.resolve("memory.md"))).containsPattern("\\| 100 \\| \\d{2,3} \\|");
     }
 
     /** Other tests make theirs meanwhile. */

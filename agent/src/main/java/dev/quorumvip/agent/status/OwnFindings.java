@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.Outage;
+import dev.quorumvip.agent.model.state.StateSize;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.reach.PeerStates;
 import dev.quorumvip.agent.serving.fence.KernelFence;
@@ -57,6 +58,9 @@ final class OwnFindings {
         }
         to.addAll(cluster.holder().keeper().answersAstray());
         to.addAll(cluster.segment().notAdded());
+        if (StateSize.of(cluster.holder().learnedState()) > StateSize.limit() / 5 * 4) {
+            to.add(new Diagnostic.StateNearlyFull(StateSize.limit()));
+        }
         cluster.holder()
                 .knownVips()
                 .map(known -> parts.hooks().vips().stream()

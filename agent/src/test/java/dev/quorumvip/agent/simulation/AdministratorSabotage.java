@@ -44,6 +44,7 @@ enum AdministratorSabotage {
                 new Command.Transaction(all.commands().stream()
                         .filter(part -> !(part instanceof Command.ExpectVip))
                         .toList());
+            case Command.Limited(Command change, long most) -> new Command.Limited(proposed(change), most);
             default -> command;
         };
     }

@@ -28,10 +28,29 @@ import picocli.CommandLine.Option;
         name = "bench scale",
         description =
                 "One, ten, a hundred and a thousand virtual IPs on five nodes: time to add them, what an agent costs,"
-                        + " and how a node's death is borne. Writes scale.md and scale.svg.",
+                        + " and how a node's death is borne. Also times commands, and follows memory through many changes."
+                        + " Writes scale.md, scale.svg, operations.md and memory.md.",
         mixinStandardHelpOptions = true)
 public final class ScaleBench extends BenchProgram {
     private static final int MOST_NODES = 9;
+
+    private enum Part {
+        FAILOVERS,
+        OPERATIONS,
+        MEMORY
+    }
+
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "PART",
+            description =
+                    "failovers, operations (apply, status, vip list, events, /metrics, a restart and a failover, with and"
+                            + " without checks) or memory; default: all")
+    private List<Part> parts = List.of(Part.values());
+
+    @Option(names = "--changes", paramLabel = "N", description = "for the part memory; default: ${DEFAULT-VALUE}")
+    private int changes = 20_000;
 
     @Option(names = "--vips", split = ",", paramLabel = "N", description = "default: 1,10,100,1000")
     private List<Integer> counts = List.of(1, 10, 100, 1_000);
@@ -75,7 +94,9 @@ public final class ScaleBench extends BenchProgram {
 
     /** Runs; answers the exit code. */
     public static int execute(String... arguments) {
-        return new CommandLine(new ScaleBench()).execute(arguments);
+        return new CommandLine(new ScaleBench())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(arguments);
     }
 
     @Override
@@ -91,6 +112,9 @@ public final class ScaleBench extends BenchProgram {
         if (kills < 0) {
             throw wrong("--kills: 0 or more, not " + kills);
         }
+        if (changes < 1) {
+            throw wrong("--changes: at least 1, not " + changes);
+        }
         for (int count : counts) {
             if (count < 1 || count > Fleet.MOST) {
                 throw wrong("--vips: 1 to " + Fleet.MOST + " each, not " + count);
@@ -100,6 +124,42 @@ public final class ScaleBench extends BenchProgram {
         if (against != null && !against.equals("release")) {
             throw wrong("--against: only release, not " + against);
         }
+        Files.createDirectories(place);
+        OperationsRun operations = new OperationsRun(nodes, chosen, System.out);
+        boolean borne = !parts.contains(Part.FAILOVERS) || failovers(chosen, place);
+        if (parts.contains(Part.OPERATIONS)) {
+            borne &= operations(operations, place);
+        }
+        if (parts.contains(Part.MEMORY)) {
+            write(place.resolve("memory.md"), operations.memory(changes, place.resolve("memory")));
+        }
+        System.out.println("Written to " + place);
+        return borne ? 0 : 1;
+    }
+
+    private boolean operations(OperationsRun run, Path place) throws Exception {
+        StringBuilder table =
+                new StringBuilder("Milliseconds, and in brackets the agent's CPU time:\n\n" + OperationsRun.HEAD);
+        boolean borne = true;
+        for (int count : counts) {
+            for (boolean checks : List.of(false, true)) {
+                OperationsRun.Row row =
+                        run.time(count, checks, place.resolve("operations-" + count + (checks ? "-checks" : "")));
+                table.append(row.text());
+                borne &= borne(row.failover());
+            }
+        }
+        write(place.resolve("operations.md"), table.toString());
+        return borne;
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.writeString(file, text);
+        System.out.println();
+        System.out.println(text);
+    }
+
+    private boolean failovers(QuorumVipContender chosen, Path place) throws Exception {
         Duration idle = Duration.ofSeconds(seconds);
         ScaleRun run = new ScaleRun(nodes, chosen, idle, kills, null, System.out);
         List<Measurement> measured = new ArrayList<>();
@@ -114,8 +174,7 @@ public final class ScaleBench extends BenchProgram {
             }
         }
         report(measured, ofRelease, place);
-        System.out.println("Written to " + place);
-        return measured.stream().flatMap(each -> each.kills().stream()).allMatch(ScaleBench::borne) ? 0 : 1;
+        return measured.stream().flatMap(each -> each.kills().stream()).allMatch(ScaleBench::borne);
     }
 
     private static boolean borne(Measurement.Kill kill) {
@@ -123,7 +182,7 @@ public final class ScaleBench extends BenchProgram {
     }
 
     private void report(List<Measurement> measured, List<Measurement> ofRelease, Path place) throws IOException {
-        String command = "bin/bench scale --vips %s --nodes %d --profile %s --seconds %d --kills %d"
+        String command = "bin/bench scale --parts failovers --vips %s --nodes %d --profile %s --seconds %d --kills %d"
                 .formatted(
                         counts.stream().map(String::valueOf).collect(Collectors.joining(",")),
                         nodes,
@@ -139,9 +198,7 @@ public final class ScaleBench extends BenchProgram {
                         + (ofRelease.isEmpty() ? "" : "\nThe previous release:\n\n" + new ScaleTable(ofRelease)),
                 "Times from a kill are to the next 100 ms.",
                 List.of());
-        Files.writeString(place.resolve("scale.md"), text);
+        write(place.resolve("scale.md"), text);
         Files.writeString(place.resolve("scale.svg"), new GrowthPlot(measured).svg());
-        System.out.println();
-        System.out.println(text);
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Some agents and so many virtual IPs: they are added and left in peace, nodes are killed, and they are deleted. */
 final class ScaleRun {
-    private static final Duration ROUND = Duration.ofMillis(100);
+    static final Duration ROUND = Duration.ofMillis(100);
     private static final Duration FORMED = Duration.ofSeconds(90);
     private static final Duration ADDED = Duration.ofSeconds(120);
 
@@ -120,7 +120,7 @@ final class ScaleRun {
     }
 
     /** Announced, all of them, and then answered for two whole rounds. */
-    private static void awaitAllAnswer(Cluster cluster, FleetProbe probe) {
+    static void awaitAllAnswer(Cluster cluster, FleetProbe probe) {
         FleetLog log = probe.log();
         boolean all = Cluster.await(ADDED, () -> probe.known() == log.size());
         probe.ping(true);

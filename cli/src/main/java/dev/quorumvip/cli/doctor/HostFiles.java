@@ -1,10 +1,13 @@
 package dev.quorumvip.cli.doctor;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The kernel's files under /proc and /sys.
@@ -27,12 +30,22 @@ record HostFiles(Path root) {
         return read(path).stream().flatMap(String::lines).toList();
     }
 
-    /** The lines, for a check that would take none for a good result. */
-    List<String> requiredLines(String path) throws IOException {
-        return read(path)
-                .orElseThrow(() -> new IOException(path + " cannot be read"))
-                .lines()
-                .toList();
+    /** Whether a line contains the text; false if the file cannot be read. */
+    boolean mentions(String path, String text) {
+        try {
+            return !requiredLines(path, line -> line.contains(text)).isEmpty();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The wanted lines of a file of any size, for a check that would take none for a good result. */
+    List<String> requiredLines(String path, Predicate<String> wanted) throws IOException {
+        try (Stream<String> lines = Files.lines(resolve(path))) {
+            return lines.filter(wanted).toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw new IOException(path + " cannot be read", e);
+        }
     }
 
     /** The number in a file that holds one; empty if there is none. */

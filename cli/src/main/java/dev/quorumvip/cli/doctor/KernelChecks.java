@@ -70,15 +70,13 @@ record KernelChecks(HostFiles host) {
     /** Whether the kernel has nf_tables, which the kernel fence needs. */
     CheckOutcome nfTables() {
         // proc_kallsyms(5) shows the names to every user, and the addresses to root only.
-        if (host.exists("/sys/module/nf_tables")
-                || host.lines("/proc/kallsyms").stream().anyMatch(line -> line.contains(" nf_tables_"))) {
+        if (host.exists("/sys/module/nf_tables") || host.mentions("/proc/kallsyms", " nf_tables_")) {
             return CheckOutcome.ok("nf_tables", "in the kernel");
         }
         String modules =
                 "/lib/modules/" + host.read("/proc/sys/kernel/osrelease").orElse("");
         boolean loadable = Stream.of("/modules.dep", "/modules.builtin")
-                .flatMap(list -> host.lines(modules + list).stream())
-                .anyMatch(line -> line.contains("/nf_tables.ko"));
+                .anyMatch(list -> host.mentions(modules + list, "/nf_tables.ko"));
         return loadable
                 ? CheckOutcome.ok("nf_tables", "can be loaded")
                 : CheckOutcome.warn(

@@ -35,12 +35,15 @@ record TranslationChecks(HostFiles host) {
         try (MachineNat nat = MachineNat.open();
                 AgentTables tables = AgentTables.open();
                 RtnlAddressTable addresses = RtnlAddressTable.open()) {
-            List<Translation> rules = new ArrayList<>(nat.translations());
+            Set<InetAddress> known = tables.knownVips();
+            List<BoundAddress> own = addresses.list();
+            List<Translation> rules = new ArrayList<>(nat.translations(ip -> known.contains(ip) || mayBeAVip(ip, own)));
             rules.addAll(legacyRules("ip", List.of("iptables-legacy-save")));
             rules.addAll(legacyRules("ip6", List.of("ip6tables-legacy-save")));
-            Set<InetAddress> services = nat.kubeProxyAddresses();
+            Set<InetAddress> services = nat.kubeProxyAddresses(
+                    rules.stream().map(Translation::destination).collect(Collectors.toSet())::contains);
             rules.removeIf(rule -> services.contains(rule.destination()));
-            return rules(rules, tables.knownVips(), tables.fencedVips(), addresses.list());
+            return rules(rules, known, tables.fencedVips(), own);
         } catch (IOException e) {
             return CheckOutcome.notChecked(
                     RULES, String.valueOf(e.getMessage()), "correct that, and run doctor as root");
@@ -95,7 +98,7 @@ record TranslationChecks(HostFiles host) {
     List<Translation> legacyRules(String prefix, List<String> command) throws IOException {
         // The file exists only while the kernel module is loaded, and only root can read it.
         String names = "/proc/net/" + prefix + "_tables_names";
-        List<String> tables = host.exists(names) ? host.requiredLines(names) : List.of();
+        List<String> tables = host.exists(names) ? host.requiredLines(names, any -> true) : List.of();
         if (!tables.contains("nat") && !tables.contains("mangle")) {
             return List.of();
         }
@@ -139,7 +142,7 @@ record TranslationChecks(HostFiles host) {
     CheckOutcome proxyArp(String iface) {
         List<String> entries;
         try {
-            entries = host.requiredLines("/proc/net/arp");
+            entries = host.requiredLines("/proc/net/arp", line -> line.contains(" 0xc "));
         } catch (IOException e) {
             return CheckOutcome.notChecked(PROXY, String.valueOf(e.getMessage()), "mount /proc");
         }

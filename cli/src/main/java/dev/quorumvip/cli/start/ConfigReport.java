@@ -15,8 +15,12 @@ final class ConfigReport {
     static void print(CommandSpec command, AgentConfigException e) {
         PrintWriter err = command.commandLine().getErr();
         int count = e.problems().size();
-        err.println("error: " + count + (count == 1 ? " problem" : " problems") + " in the configuration");
-        e.problems().forEach(problem -> err.println("  " + problem));
+        if (count == 1) {
+            err.println("error: " + e.problems().getFirst());
+        } else {
+            err.println("error: " + count + " problems in the configuration");
+            e.problems().forEach(problem -> err.println("  " + problem));
+        }
         err.flush();
     }
 

@@ -111,7 +111,10 @@ class StartCommandTest {
             assertThat(start(key.flag() + "= ").err()).contains("\n  " + key.yaml() + " (" + key.flag() + "): ");
         }
         assertThat(start("--config=/none.yaml").err()).contains("config (/none.yaml): cannot be read");
-        assertThat(start("--config=/dev/zero").err()).contains("1 problem", "cannot be read: it is larger than 3 MiB");
+        assertThat(start("--config=/dev/zero").err())
+                .hasLineCount(1)
+                .startsWith("error: ")
+                .contains("cannot be read: it is larger than 3 MiB");
     }
 
     @Test

@@ -305,8 +305,7 @@ public final class VipHold {
 
     private static List<AddressOnLink> find(AddressTable addresses, VipAddress vip, Set<AddressOnLink> except)
             throws IOException {
-        return addresses.list().stream()
-                .filter(address -> address.ip().equals(vip.ip()))
+        return addresses.list(address -> address.ip().equals(vip.ip())).stream()
                 .map(BoundAddress::place)
                 .filter(there -> !except.contains(there))
                 .toList();

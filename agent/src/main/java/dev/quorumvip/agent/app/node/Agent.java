@@ -49,6 +49,7 @@ import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.runtime.FailedTasks;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.HeapTrim;
 import dev.quorumvip.agent.runtime.HookMemory;
 import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.runtime.Threads;
@@ -191,6 +192,7 @@ public final class Agent implements AutoCloseable {
             Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
             AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, threads));
             resources.add(Threads.supervise(faults::fault, new FailedTasks(owner, findings)::report));
+            resources.add(HeapTrim.start());
             StandIn standIn = resources.add(new StandIn(owner, loopFailed, threads));
             loop = owner;
             metrics.watchQueue("agent", owner::depth);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The connections of the calling thread's network namespace. Needs CAP_NET_ADMIN and CAP_NET_RAW, and keeps nothing open. */
 public final class LinuxConnectionTable implements ConnectionTable {
@@ -75,8 +76,8 @@ public final class LinuxConnectionTable implements ConnectionTable {
     }
 
     @Override
-    public List<NeighborEntry> neighbors() throws IOException {
-        return NeighborTable.resolved();
+    public List<NeighborEntry> neighbors(Predicate<NeighborEntry> wanted, int limit) throws IOException {
+        return NeighborTable.resolved(wanted, limit);
     }
 
     @Override
@@ -92,7 +93,7 @@ public final class LinuxConnectionTable implements ConnectionTable {
     @Override
     public Set<InetAddress> proxiedAddresses() throws IOException {
         try (MachineNat nat = MachineNat.open()) {
-            return nat.kubeProxyAddresses();
+            return nat.kubeProxyAddresses(any -> true);
         }
     }
 

@@ -53,17 +53,15 @@ public record PacketRedirectProbe(AddressTable addresses, Executor thread) imple
 
     /** Creates one probe per router and per subnet on the router's interface in which this machine has another neighbor. */
     private List<Probe> probes(Set<InetAddress> routerIps, List<InetAddress> vips) throws IOException {
-        List<NeighborEntry> neighbors = NeighborTable.resolved();
-        List<NeighborEntry> routers =
-                neighbors.stream().filter(each -> routerIps.contains(each.ip())).toList();
+        List<NeighborEntry> routers = NeighborTable.resolved(each -> routerIps.contains(each.ip()), Integer.MAX_VALUE);
         Set<MacAddress> routerMacs = routers.stream().map(NeighborEntry::mac).collect(Collectors.toSet());
         List<Probe> probes = new ArrayList<>();
-        for (BoundAddress own : addresses.list()) {
+        for (BoundAddress own : addresses.list(each -> !each.ours()
+                && !each.ip().isLinkLocalAddress()
+                && routers.stream().anyMatch(router -> router.interfaceIndex() == each.interfaceIndex()))) {
             Cidr subnet = new Cidr(own.ip(), own.prefixLength());
-            if (own.ours()
-                    || own.ip().isLinkLocalAddress()
-                    || neighbors.stream()
-                            .noneMatch(each -> subnet.hasInSubnet(each.ip()) && !routerMacs.contains(each.mac()))) {
+            if (NeighborTable.resolved(each -> subnet.hasInSubnet(each.ip()) && !routerMacs.contains(each.mac()), 1)
+                    .isEmpty()) {
                 continue;
             }
             vips.stream()

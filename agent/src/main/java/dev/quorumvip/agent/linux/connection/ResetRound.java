@@ -35,7 +35,9 @@ final class ResetRound {
         this.tap = tap;
         this.routed = routed;
         this.silent = new LinkedHashSet<>(connections);
-        NeighborTable.resolved().forEach(each -> neighbors.put(each.ip(), each));
+        Set<InetAddress> remotes = remotes(connections);
+        NeighborTable.resolved(each -> remotes.contains(each.ip()), Integer.MAX_VALUE)
+                .forEach(each -> neighbors.put(each.ip(), each));
     }
 
     /**
@@ -44,8 +46,7 @@ final class ResetRound {
      * @return those that did not answer
      */
     static List<Connection> run(List<Connection> connections, int flags) throws IOException {
-        Set<InetAddress> remotes = connections.stream().map(Connection::remote).collect(Collectors.toSet());
-        try (RawSocket tap = RawSocket.tapping(remotes, PATIENCE);
+        try (RawSocket tap = RawSocket.tapping(remotes(connections), PATIENCE);
                 RawSocket routed = RawSocket.routed(connections.getFirst().remote())) {
             ResetRound round = new ResetRound(tap, routed, connections);
             for (int from = 0; from < connections.size(); from += TOGETHER) {
@@ -55,6 +56,10 @@ final class ResetRound {
             }
             return List.copyOf(round.silent);
         }
+    }
+
+    private static Set<InetAddress> remotes(List<Connection> connections) {
+        return connections.stream().map(Connection::remote).collect(Collectors.toSet());
     }
 
     /** Answers what has arrived, however late this thread is, and waits for the rest only until the deadline. */

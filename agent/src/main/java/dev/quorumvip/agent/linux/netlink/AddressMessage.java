@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The content of RTM_NEWADDR and RTM_DELADDR: {@code struct ifaddrmsg} and its attributes.
@@ -68,10 +69,16 @@ record AddressMessage(
 
     /** All addresses, in the kernel's order. */
     static List<AddressMessage> list(NetlinkChannel channel) throws NetlinkException {
+        return select(channel, Optional::of);
+    }
+
+    /** What {@code selector} keeps of each address, in the kernel's order. */
+    static <T> List<T> select(NetlinkChannel channel, Function<AddressMessage, Optional<T>> selector)
+            throws NetlinkException {
         NetlinkWriter request = NetlinkWriter.dump(Rtnetlink.RTM_GETADDR)
                 .u8(Rtnetlink.AF_UNSPEC)
                 .bytes(new byte[7]); // ifa_prefixlen to ifa_index
-        return channel.exchange(request, "list addresses", AddressMessage::parse);
+        return channel.select(request, "list addresses", payload -> selector.apply(parse(payload)), Integer.MAX_VALUE);
     }
 
     static AddressMessage parse(PacketReader in) throws PacketFormatException {

@@ -69,22 +69,38 @@ public final class NetlinkChannel implements AutoCloseable {
      * @throws NetlinkException with the kernel's errno if it refused, ETIMEDOUT if it did not answer
      */
     <T> List<T> exchange(NetlinkWriter request, String what, Parser<T> parser) throws NetlinkException {
-        try {
-            for (int i = 0; i < MAX_DUMPS; i++) {
-                List<PacketReader> payloads = new ArrayList<>();
-                if (read(request, what, payloads::add)) {
-                    List<T> parsed = new ArrayList<>();
-                    for (PacketReader payload : payloads) {
-                        parsed.add(parser.parse(payload));
+        return select(request, what, payload -> Optional.of(parser.parse(payload)), Integer.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #exchange}, for a table that others fill. Only the first {@code most} selected entries are ever in memory.
+     *
+     * @param selector returns empty for an entry that is not wanted
+     */
+    <T> List<T> select(NetlinkWriter request, String what, Parser<Optional<T>> selector, int most)
+            throws NetlinkException {
+        for (int i = 0; i < MAX_DUMPS; i++) {
+            List<T> selected = new ArrayList<>();
+            List<PacketFormatException> malformed = new ArrayList<>();
+            // Always reads to the end, because the socket accepts no other dump before that.
+            boolean consistent = read(request, what, payload -> {
+                try {
+                    if (selected.size() < most && malformed.isEmpty()) {
+                        selector.parse(payload).ifPresent(selected::add);
                     }
-                    return parsed;
+                } catch (PacketFormatException e) {
+                    malformed.add(e);
                 }
+                return true;
+            });
+            if (!malformed.isEmpty()) {
+                throw new NetlinkException(what, malformed.getFirst());
+            } else if (consistent) {
+                return selected;
             }
-            throw new NetlinkException(
-                    Errno.EINTR, what, "the kernel's list changed during all " + MAX_DUMPS + " attempts to read it");
-        } catch (PacketFormatException e) {
-            throw new NetlinkException(what, e);
         }
+        throw new NetlinkException(
+                Errno.EINTR, what, "the kernel's list changed during all " + MAX_DUMPS + " attempts to read it");
     }
 
     /**
@@ -126,20 +142,18 @@ public final class NetlinkChannel implements AutoCloseable {
     }
 
     /**
-     * Lists entries of a table.
+     * Lists up to {@code most} entries of a table.
      *
      * @param filter selects entries
      * @return their payloads, which are also valid as the content of a request
      */
-    List<byte[]> list(NetlinkWriter request, String what, Parser<Boolean> filter) throws NetlinkException {
+    List<byte[]> list(NetlinkWriter request, String what, Parser<Boolean> filter, int most) throws NetlinkException {
         Parser<Optional<byte[]>> selected = payload -> {
             byte[] content = payload.bytes(payload.remaining(), "payload");
             boolean wanted = filter.parse(new PacketReader(content, ByteOrder.nativeOrder()));
             return wanted ? Optional.of(content) : Optional.empty();
         };
-        return exchange(request, what, selected).stream()
-                .flatMap(Optional::stream)
-                .toList();
+        return select(request, what, selected, most);
     }
 
     /** Writes the request for one change. */

@@ -14,9 +14,8 @@ import java.util.Optional;
  */
 record RoutesInUse(List<AddressMessage> vips) {
     static RoutesInUse of(NetlinkChannel channel) throws NetlinkException {
-        return new RoutesInUse(AddressMessage.list(channel).stream()
-                .filter(AddressMessage::isOurs)
-                .toList());
+        return new RoutesInUse(
+                AddressMessage.select(channel, address -> Optional.of(address).filter(AddressMessage::isOurs)));
     }
 
     /** Whether this is an agent's rule that no VIP needs. */

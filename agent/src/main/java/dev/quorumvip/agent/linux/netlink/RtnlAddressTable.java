@@ -20,10 +20,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,9 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private static final int SCOPE_AT = 6; // of rtm_scope and rtm_flags in struct rtmsg
     private static final int FLAGS_AT = 8;
+
+    /** Saving them takes 2 MB. A router may have a million on one interface. */
+    private static final int MOST_RESTORED_ROUTES = 20_000;
 
     private static final Path IPV4_SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
     private static final Path IPV6_SETTINGS = Path.of("/proc/sys/net/ipv6/conf");
@@ -68,7 +73,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     /** The addresses in the calling thread's network namespace. */
     public static Set<InetAddress> localAddresses() throws NetlinkException {
         try (NetlinkChannel channel = NetlinkChannel.open()) {
-            return AddressMessage.list(channel).stream().map(AddressMessage::ip).collect(Collectors.toSet());
+            return Set.copyOf(AddressMessage.select(channel, address -> Optional.of(address.ip())));
         }
     }
 
@@ -196,9 +201,13 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     @Override
     public List<BoundAddress> list() throws NetlinkException {
-        return AddressMessage.list(channel).stream()
-                .map(AddressMessage::toBoundAddress)
-                .toList();
+        return list(any -> true);
+    }
+
+    @Override
+    public List<BoundAddress> list(Predicate<BoundAddress> wanted) throws NetlinkException {
+        return AddressMessage.select(
+                channel, address -> Optional.of(address.toBoundAddress()).filter(wanted));
     }
 
     /** Closes the socket. Later calls fail with EBADF. The addresses remain bound. */
@@ -261,13 +270,20 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     /** Returns the routes in an order that the kernel accepts. */
     private List<NetlinkChannel.Change> othersRoutes(int interfaceIndex) throws NetlinkException {
-        return channel
-                .list(
-                        RouteMessage.dump(Rtnetlink.RTM_GETROUTE, Rtnetlink.AF_INET, 0)
-                                .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex),
-                        "list the routes of interface " + interfaceIndex,
-                        payload -> RouteMessage.parse(payload).isOthers(interfaceIndex))
-                .stream()
+        List<byte[]> routes = channel.list(
+                RouteMessage.dump(Rtnetlink.RTM_GETROUTE, Rtnetlink.AF_INET, 0)
+                        .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex),
+                "list the routes of interface " + interfaceIndex,
+                payload -> RouteMessage.parse(payload).isOthers(interfaceIndex),
+                MOST_RESTORED_ROUTES);
+        if (routes.size() == MOST_RESTORED_ROUTES) {
+            LOG.atWarn()
+                    .addKeyValue("restored", MOST_RESTORED_ROUTES)
+                    .log(
+                            "other programs' routes may be lost: the agent is removing the interface's last IPv4 "
+                                    + "address, and cannot save that many routes. Give the interface an IPv4 address of its own");
+        }
+        return routes.stream()
                 // A gateway is reached by a route of a narrower scope, which has a higher number.
                 .sorted(Comparator.comparing((byte[] route) -> Byte.toUnsignedInt(route[SCOPE_AT]))
                         .reversed())

@@ -4,13 +4,16 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The kernel's interfaces over rtnetlink(7). Needs no privilege. */
 public final class RtnlLinkTable implements LinkTable, AutoCloseable {
     private static final int LONGEST_NAME = 15; // linux/if.h: IFNAMSIZ, less the zero at the end
+
+    /** Callers ask only the first few that are not members or VIPs. */
+    static final int MOST_NEIGHBOURS = 8_192;
 
     private final NetlinkChannel channel;
 
@@ -48,11 +51,17 @@ public final class RtnlLinkTable implements LinkTable, AutoCloseable {
 
     @Override
     public List<InetAddress> neighbours(int interfaceIndex) throws NetlinkException {
-        return NeighborTable.resolved(channel)
-                .filter(entry -> entry.interfaceIndex() == interfaceIndex)
-                .sorted(Comparator.comparing(NeighbourEntry::isStale))
-                .flatMap(entry -> entry.ip().filter(ip -> entry.isRouter() || !ip.isLinkLocalAddress()).stream())
-                .toList();
+        List<InetAddress> found = new ArrayList<>();
+        for (boolean stale : List.of(false, true)) {
+            found.addAll(NeighborTable.resolved(
+                    channel,
+                    entry -> entry.ip()
+                            .filter(ip -> entry.interfaceIndex() == interfaceIndex
+                                    && entry.isStale() == stale
+                                    && (entry.isRouter() || !ip.isLinkLocalAddress())),
+                    MOST_NEIGHBOURS - found.size()));
+        }
+        return found;
     }
 
     /** Closes the socket. Later calls fail with EBADF. */

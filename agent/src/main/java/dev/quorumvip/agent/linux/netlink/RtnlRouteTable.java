@@ -92,7 +92,7 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
             String what, NetlinkWriter request, NetlinkChannel.Parser<Boolean> isOurs, int removal)
             throws NetlinkException {
         try {
-            return channel.list(request, what, isOurs).stream()
+            return channel.list(request, what, isOurs, Integer.MAX_VALUE).stream()
                     .<NetlinkChannel.Change>map(content -> flags -> new NetlinkWriter(removal, flags).bytes(content))
                     .toList();
         } catch (NetlinkException e) {

@@ -292,7 +292,7 @@ final class FenceWatch implements AutoCloseable {
         Set<PacketFamily> families = nat.translatedFamilies();
         Set<InetAddress> vips = new HashSet<>(coverage.vips());
         vips.addAll(fence.fenced());
-        vips.retainAll(families.isEmpty() ? Set.of() : nat.kubeProxyAddresses());
+        vips.retainAll(families.isEmpty() ? Set.of() : nat.kubeProxyAddresses(vips::contains));
         ofKubeProxy = vips;
         Set<PacketFamily> before = tracking;
         tracking = families;
@@ -401,7 +401,7 @@ final class FenceWatch implements AutoCloseable {
         Set<InetAddress> fenced = fence.fenced();
         if (!fenced.isEmpty()
                 && fenced.stream().noneMatch(fence::isGuarded)
-                && !nat.kubeProxyAddresses().isEmpty()
+                && !nat.kubeProxyAddresses(any -> true).isEmpty()
                 && !nat.mayTranslate(fenced)) {
             var unused = kernel.commitUnlessMissing(FenceTable.FENCING_ENDS_SOON);
         }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What other programs translate on this machine. Reading it does not turn connection tracking on. */
 public final class MachineNat implements AutoCloseable {
@@ -83,12 +84,16 @@ public final class MachineNat implements AutoCloseable {
         }
     }
 
-    /** The addresses that kube-proxy serves on this machine, in its mode {@code nftables} or with iptables-nft. */
-    public Set<InetAddress> kubeProxyAddresses() throws NetlinkException {
-        Set<InetAddress> all = ruleset.addresses(KUBE_PROXY_TABLE, KUBE_PROXY_MAP);
+    /** The wanted addresses that kube-proxy serves on this machine, in its mode {@code nftables} or with iptables-nft. */
+    public Set<InetAddress> kubeProxyAddresses(Predicate<InetAddress> wanted) throws NetlinkException {
+        Set<InetAddress> all = new HashSet<>();
         for (PacketFamily family : PacketFamily.IP) {
-            ruleset.rules(new Table(family.number(), IPTABLES_NAT), KUBE_PROXY_CHAIN, ListedRule::jumps)
-                    .forEach(rule -> all.addAll(rule.destinations()));
+            all.addAll(ruleset.addresses(new Table(family.number(), KUBE_PROXY_TABLE), KUBE_PROXY_MAP, family, wanted));
+            ruleset.forEachRule(new Table(family.number(), IPTABLES_NAT), KUBE_PROXY_CHAIN, rule -> {
+                if (rule.jumps()) {
+                    rule.destinations().stream().filter(wanted).forEach(all::add);
+                }
+            });
         }
         return all;
     }
@@ -97,11 +102,11 @@ public final class MachineNat implements AutoCloseable {
     boolean mayTranslate(Set<InetAddress> ips) throws NetlinkException {
         return hasLegacyNat("ip")
                 || hasLegacyNat("ip6")
-                || translations().stream().map(Translation::destination).anyMatch(ips::contains);
+                || !translations(ips::contains).isEmpty();
     }
 
-    /** The rules of nftables and iptables-nft that name single addresses and translate them. */
-    public List<Translation> translations() throws NetlinkException {
+    /** The rules of nftables and iptables-nft that name a wanted address and translate it. */
+    public List<Translation> translations(Predicate<InetAddress> wanted) throws NetlinkException {
         List<Table> withNat = ruleset.tablesWithDnatChain();
         List<Translation> found = new ArrayList<>();
         for (Table table : ruleset.tables()) {
@@ -109,10 +114,19 @@ public final class MachineNat implements AutoCloseable {
                 continue;
             }
             boolean onlyNat = table.name().equals(IPTABLES_NAT) && withNat.contains(table);
-            for (ListedRule rule : ruleset.rules(table, "", each -> each.translates() || (onlyNat && each.jumps()))) {
+            List<ListedRule> rules = new ArrayList<>();
+            ruleset.forEachRule(table, "", rule -> {
+                if ((rule.translates() || (onlyNat && rule.jumps()))
+                        && (!rule.sets().isEmpty()
+                                || rule.destinations().stream().anyMatch(wanted))) {
+                    rules.add(rule);
+                }
+            });
+            for (ListedRule rule : rules) {
                 Set<InetAddress> named = new HashSet<>(rule.destinations());
+                named.removeIf(wanted.negate());
                 for (Map.Entry<String, PacketFamily> set : rule.sets().entrySet()) {
-                    named.addAll(ruleset.addresses(table, set.getKey(), set.getValue()));
+                    named.addAll(ruleset.addresses(table, set.getKey(), set.getValue(), wanted));
                 }
                 String where = "table " + nameOf(table) + ", chain " + rule.chain() + ", handle " + rule.handle();
                 named.forEach(ip -> found.add(new Translation(ip, where)));

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -59,7 +60,7 @@ public final class OtherAgents {
                 return usual;
             }
             boolean ownerIsHere =
-                    addresses.list().stream().map(BoundAddress::ip).anyMatch(owner::contains);
+                    !addresses.list(address -> owner.contains(address.ip())).isEmpty();
             return ownerIsHere || portIsBoundElsewhere(own) ? withAddress : usual;
         } catch (IOException e) {
             LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot look for other agents' nftables tables");
@@ -70,12 +71,17 @@ public final class OtherAgents {
     /** Finds agents that have no tables at the moment. The format is in proc_pid_net(5). */
     private static boolean portIsBoundElsewhere(ClusterAddress own) throws IOException {
         for (Path sockets : List.of(Path.of("/proc/net/udp"), Path.of("/proc/net/udp6"))) {
-            List<String> lines = Files.exists(sockets) ? Files.readAllLines(sockets) : List.of();
-            for (String line : lines.stream().skip(1).toList()) {
-                String[] local = line.strip().split("[: ]+", 4);
-                if (HexFormat.fromHexDigits(local[2]) == own.port()
-                        && !address(local[1]).equals(own.ip())) {
-                    return true;
+            if (!Files.exists(sockets)) {
+                continue;
+            }
+            try (BufferedReader lines = Files.newBufferedReader(sockets)) {
+                var unusedHeading = lines.readLine();
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    String[] local = line.strip().split("[: ]+", 4);
+                    if (HexFormat.fromHexDigits(local[2]) == own.port()
+                            && !address(local[1]).equals(own.ip())) {
+                        return true;
+                    }
                 }
             }
         }

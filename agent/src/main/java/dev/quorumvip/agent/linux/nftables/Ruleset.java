@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Reads the machine's nftables ruleset, which includes that of iptables-nft. Not safe for use by several threads. */
 final class Ruleset implements AutoCloseable {
@@ -78,12 +78,12 @@ final class Ruleset implements AutoCloseable {
     }
 
     /** @param chain empty for all chains of the table */
-    List<ListedRule> rules(Table table, String chain, Predicate<ListedRule> wanted) throws NetlinkException {
+    void forEachRule(Table table, String chain, Consumer<ListedRule> reader) throws NetlinkException {
         NetlinkWriter request = dump(Nft.NFT_MSG_GETRULE, table);
         if (!chain.isEmpty()) {
             request.attributeText(Nft.NFTA_RULE_CHAIN, chain);
         }
-        return kernel.ask(request, ListedRule::parse, wanted);
+        kernel.forEach(request, (family, rule) -> reader.accept(ListedRule.parse(family, rule)));
     }
 
     /** The handles of the tables of this name, as {@link PacketPath#handle} gives them. */
@@ -100,25 +100,38 @@ final class Ruleset implements AutoCloseable {
 
     /** None if there is no such set. */
     Set<Key> keys(Table table, String set) throws NetlinkException {
+        Set<Key> keys = new HashSet<>();
+        forEachKey(table, set, keys::add);
+        return keys;
+    }
+
+    private void forEachKey(Table table, String set, Consumer<Key> reader) throws NetlinkException {
         NetlinkWriter request = dump(Nft.NFT_MSG_GETSETELEM, table).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set);
-        List<List<Key>> parts = kernel.ask(request, (family, message) -> {
-            List<Key> keys = new ArrayList<>();
+        kernel.forEach(request, (family, message) -> {
             for (Attributes element : message.list(Nft.NFTA_SET_ELEM_LIST_ELEMENTS)) {
-                keys.add(new Key(
+                reader.accept(new Key(
                         ByteBuffer.wrap(element.nested(Nft.NFTA_SET_ELEM_KEY).bytes(Nft.NFTA_DATA_VALUE)),
                         (element.number(Nft.NFTA_SET_ELEM_FLAGS) & Nft.NFT_SET_ELEM_INTERVAL_END) != 0));
             }
-            return keys;
         });
-        return parts.stream().flatMap(List::stream).collect(Collectors.toSet());
     }
 
     /** The addresses with which the keys of a set begin. */
     Set<InetAddress> addresses(Table table, String set, PacketFamily family) throws NetlinkException {
-        return keys(table, set).stream()
-                .filter(key -> !key.endsInterval())
-                .flatMap(key -> family.addressAtStartOf(key.bytes()).stream())
-                .collect(Collectors.toSet());
+        return addresses(table, set, family, any -> true);
+    }
+
+    /** The same for another program's set, of which only the wanted addresses are kept in memory. */
+    Set<InetAddress> addresses(Table table, String set, PacketFamily family, Predicate<InetAddress> wanted)
+            throws NetlinkException {
+        Set<InetAddress> found = new HashSet<>();
+        forEachKey(
+                table,
+                set,
+                key -> family.addressAtStartOf(key.bytes())
+                        .filter(ip -> !key.endsInterval() && wanted.test(ip))
+                        .ifPresent(found::add));
+        return found;
     }
 
     /** The same of the tables of this name for IPv4 and IPv6. */

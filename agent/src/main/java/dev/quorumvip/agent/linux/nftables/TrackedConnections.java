@@ -9,12 +9,14 @@ import dev.quorumvip.agent.model.protocol.Clients.Connection;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import dev.quorumvip.agent.serving.connection.ConnectionTable.Translated;
+import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,7 +50,7 @@ public final class TrackedConnections {
     private static final int TCP_CONNTRACK_ESTABLISHED = 3;
     private static final int TCP_CONNTRACK_CLOSE_WAIT = 5;
 
-    private record Entry(Optional<InetAddress> destination, boolean translated, boolean udp, Attributes listed) {
+    private record Entry(Optional<InetAddress> destination, boolean translated, boolean udp) {
         static Entry parse(PacketFamily family, Attributes listed) throws PacketFormatException {
             Attributes original = listed.nested(CTA_TUPLE_ORIG);
             byte[] protocol = original.nested(CTA_TUPLE_PROTO).bytes(CTA_PROTO_NUM);
@@ -56,8 +58,7 @@ public final class TrackedConnections {
                     family.addressAtStartOf(original.nested(CTA_TUPLE_IP)
                             .bytes(family == PacketFamily.IPV4 ? CTA_IP_V4_DST : CTA_IP_V6_DST)),
                     (listed.number(CTA_STATUS) & Nft.IPS_DST_NAT) != 0,
-                    protocol.length == 1 && protocol[0] == Transport.UDP.protocol(),
-                    listed);
+                    protocol.length == 1 && protocol[0] == Transport.UDP.protocol());
         }
 
         boolean isTo(Set<InetAddress> ips) {
@@ -146,20 +147,30 @@ public final class TrackedConnections {
         if (left.stream().noneMatch(family::has) && arrived.stream().noneMatch(family::has)) {
             return;
         }
-        for (Entry entry : kernel.ask(
-                NetfilterRequests.dump(NFNL_SUBSYS_CTNETLINK, IPCTNL_MSG_CT_GET, family.number()),
-                (same, listed) -> Entry.parse(family, listed),
-                each -> each.translated() ? each.isTo(left) : each.udp() && each.isTo(arrived))) {
-            Attributes listed = entry.listed();
-            NetlinkWriter request = NetfilterRequests.single(
-                            NFNL_SUBSYS_CTNETLINK, IPCTNL_MSG_CT_DELETE, family.number())
-                    .attribute(CTA_TUPLE_ORIG | Nft.NLA_F_NESTED, listed.bytes(CTA_TUPLE_ORIG))
-                    .attribute(CTA_ID, listed.bytes(CTA_ID));
-            if (listed.bytes(CTA_ZONE).length > 0) {
-                request.attribute(CTA_ZONE, listed.bytes(CTA_ZONE));
-            }
-            var unused = kernel.ask(request, (same, answer) -> answer);
+        // Deletes while it lists, on a second socket, because a busy VIP has more entries than fit into the heap.
+        try (NetfilterRequests deletions = new NetfilterRequests()) {
+            kernel.forEach(
+                    NetfilterRequests.dump(NFNL_SUBSYS_CTNETLINK, IPCTNL_MSG_CT_GET, family.number()),
+                    (same, listed) -> {
+                        Entry entry = Entry.parse(family, listed);
+                        if (entry.translated() ? entry.isTo(left) : entry.udp() && entry.isTo(arrived)) {
+                            try {
+                                deletions.forEach(deletion(family, listed), (any, answer) -> {});
+                            } catch (NetlinkException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        }
+                    });
+        } catch (UncheckedIOException e) {
+            throw (NetlinkException) Objects.requireNonNull(e.getCause());
         }
+    }
+
+    private static NetlinkWriter deletion(PacketFamily family, Attributes listed) {
+        NetlinkWriter request = NetfilterRequests.single(NFNL_SUBSYS_CTNETLINK, IPCTNL_MSG_CT_DELETE, family.number())
+                .attribute(CTA_TUPLE_ORIG | Nft.NLA_F_NESTED, listed.bytes(CTA_TUPLE_ORIG))
+                .attribute(CTA_ID, listed.bytes(CTA_ID));
+        return listed.bytes(CTA_ZONE).length > 0 ? request.attribute(CTA_ZONE, listed.bytes(CTA_ZONE)) : request;
     }
 
     /** The connection as the tuple's destination sees it. */

@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,18 +34,20 @@ final class NameLookup implements AutoCloseable {
     /** The node itself in one IP family, for servers that listen only in that family. */
     private static final Set<String> NODE_BY_FAMILY = Set.of("ipv4." + NODE, "ipv6." + NODE);
 
-    private static final int THREADS = 4;
-    private static final int MAX_WAITING = 64;
+    /** Each name has at most one lookup, and no lookup waits for another. */
+    private static final int MAX_THREADS = 128;
+
     private static final int IDLE_SECONDS = 60;
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
+            0,
+            MAX_THREADS,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING),
+            new SynchronousQueue<>(),
             Threads.worker("health-names").name("health-names-", 0).factory());
 
+    private final Map<String, Future<List<InetAddress>>> pending = new ConcurrentHashMap<>();
     private final InetAddress node;
     private final OtherFamilyAddress otherFamily;
 
@@ -50,8 +55,6 @@ final class NameLookup implements AutoCloseable {
     NameLookup(InetAddress node, MonotonicClock clock) {
         this.node = node;
         this.otherFamily = new OtherFamilyAddress(node, clock);
-        // An agent without host names in its checks needs no threads.
-        threads.allowCoreThreadTimeOut(true);
     }
 
     /**
@@ -69,17 +72,25 @@ final class NameLookup implements AutoCloseable {
         if (NODE_BY_FAMILY.contains(host)) {
             return host.startsWith("ipv4.") == node instanceof Inet4Address ? List.of(node) : otherFamily.all();
         }
-        FutureTask<List<InetAddress>> task = new FutureTask<>(() -> List.of(InetAddress.getAllByName(host)));
         try {
-            threads.execute(task);
-            return task.get(Math.max(0, deadline.nanosLeft()), TimeUnit.NANOSECONDS);
+            return pending.computeIfAbsent(host, name -> threads.submit(() -> lookUp(name)))
+                    .get(Math.max(0, deadline.nanosLeft()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            task.cancel(false);
+
             throw (IOException) new SocketTimeoutException("no answer from the resolver").initCause(e);
         } catch (RejectedExecutionException e) {
             throw new IOException("too many host name lookups are pending", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        }
+    }
+
+    private List<InetAddress> lookUp(String host) throws UnknownHostException {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } finally {
+            // Unlike remove, this always waits for the thread that is adding the entry.
+            pending.compute(host, (name, done) -> null);
         }
     }
 

@@ -6,11 +6,12 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for a process by its name in proc(5). It remembers the one that it found, so that most runs read one file. */
@@ -59,16 +60,20 @@ final class ProcessAttempt implements NetworkProbe.Attempt {
     }
 
     private @Nullable String search() throws IOException {
-        Set<String> seen = new HashSet<>();
+        BitSet seen = new BitSet();
         for (int pass = 0; pass < PASSES; pass++) {
-            String[] entries = proc.toFile().list();
-            if (entries == null) {
-                throw new IOException("cannot list " + proc);
-            }
-            for (String entry : entries) {
-                if (Character.isDigit(entry.charAt(0)) && seen.add(entry) && matches(entry)) {
-                    return entry;
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(proc)) {
+                for (Path entry : entries) {
+                    String name = String.valueOf(entry.getFileName());
+                    if (Character.isDigit(name.charAt(0)) && !seen.get(Integer.parseInt(name))) {
+                        seen.set(Integer.parseInt(name));
+                        if (matches(name)) {
+                            return name;
+                        }
+                    }
                 }
+            } catch (IOException | DirectoryIteratorException e) {
+                throw new IOException("cannot list " + proc, e);
             }
         }
         return null;

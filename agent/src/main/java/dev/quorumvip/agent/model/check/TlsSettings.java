@@ -12,4 +12,9 @@ import java.util.Optional;
 public record TlsSettings(boolean verify, Optional<String> ca, Optional<String> serverName) {
     /** Accepts certificates of public authorities for the check's host, as browsers do. */
     public static final TlsSettings SYSTEM = new TlsSettings(true, Optional.empty(), Optional.empty());
+
+    public TlsSettings {
+        // Many VIPs have the same bundle.
+        ca = ca.map(String::intern);
+    }
 }

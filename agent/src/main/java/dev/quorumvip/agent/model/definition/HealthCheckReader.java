@@ -202,7 +202,7 @@ final class HealthCheckReader {
         Duration interval = millis(fields, "interval", Duration.ofMillis(100), longest)
                 // An invalid interval must not cause follow-up errors.
                 .orElse(fields.has("interval") ? longest : usual.interval());
-        // Each run occupies one of a few slots, so a long run delays other checks.
+
         Optional<Duration> timeout = millis(fields, "timeout", Duration.ofMillis(10), Duration.ofMinutes(1));
         // For the other kinds, the next run waits until a slow run has finished.
         if (!asksKernel && !fields.has("exec")) {

@@ -72,6 +72,9 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     /** The node has a lease, but no current view of the members and VIPs. */
     record StatusUnknown(String node) implements OfCluster {}
 
+    /** The state has four fifths of the size that this agent accepts, or more. */
+    record StateNearlyFull(long limitBytes) implements OfCluster {}
+
     record MemberDrained(String member) implements OfCluster {}
 
     record OlderRelease(String member) implements OfCluster {}

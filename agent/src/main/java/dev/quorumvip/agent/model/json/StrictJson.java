@@ -84,6 +84,17 @@ public final class StrictJson {
         }
     }
 
+    /** Like {@link #parse} and {@link #read(JsonNode, Class)}, but without the tree, which is ten times as large as the bytes. */
+    public <T> T read(byte[] json, Class<T> type) throws WrongJsonException {
+        try {
+            return mapper.readerFor(type)
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(json);
+        } catch (IOException e) {
+            throw refusal(e);
+        }
+    }
+
     /** The value in UTF-8. */
     public byte[] write(Object value) {
         try {

@@ -127,6 +127,7 @@ public record ClusterState(
             case Command.TakeVip c -> VipRules.take(this, c);
             case Command.RenameVip c -> VipRules.rename(this, c);
             case Command.Transaction c -> allOrNone(c.commands());
+            case Command.Limited c -> limited(c);
             case Command.ExpectVip c -> expect(VipRules.isMet(this, c));
             case Command.ExpectLabels c ->
                 expect(member(c.node()).map(Member::labels).equals(Optional.of(c.labels())));
@@ -166,6 +167,11 @@ public record ClusterState(
 
     private Applied expect(boolean met) {
         return met ? acceptUnchanged() : refuse(RefusalCause.NOT_AS_EXPECTED);
+    }
+
+    private Applied limited(Command.Limited c) {
+        Applied applied = apply(c.change());
+        return StateSize.allows(this, applied.state(), c.mostBytes()) ? applied : refuse(RefusalCause.STATE_FULL);
     }
 
     private Applied allOrNone(List<Command> commands) {

@@ -12,6 +12,7 @@ import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -175,6 +176,17 @@ public sealed interface Command {
                     .map(Command::neededLevel)
                     .max(FeatureLevel::compareTo)
                     .orElse(FeatureLevel.BASE);
+        }
+    }
+
+    /**
+     * A change that is refused if it grows the state beyond a {@linkplain StateSize size}. The limit is in the entry, so that agents
+     * with different heaps decide alike.
+     */
+    record Limited(Command change, long mostBytes) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return Collections.max(List.of(FeatureLevel.SIXTH, change.neededLevel()));
         }
     }
 

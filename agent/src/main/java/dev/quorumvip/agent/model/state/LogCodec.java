@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import dev.quorumvip.agent.model.json.WrongJsonException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +25,9 @@ import java.util.Optional;
  */
 public final class LogCodec {
     private static final int VERSION = 1;
+
+    /** How everything begins that this version writes. */
+    private static final byte[] START = ("{\"v\":" + VERSION + ",").getBytes(StandardCharsets.US_ASCII);
 
     private LogCodec() {}
 
@@ -98,6 +103,9 @@ public final class LogCodec {
 
     private static <T> T decode(byte[] bytes, Class<T> type, String what) throws UnknownEntryException {
         try {
+            if (Arrays.equals(bytes, 0, Math.min(bytes.length, START.length), START, 0, START.length)) {
+                return StoredJson.JSON.read(bytes, type);
+            }
             JsonNode tree = StoredJson.JSON.parse(bytes);
             JsonNode version = tree.path("v");
             if (!version.isInt()) {

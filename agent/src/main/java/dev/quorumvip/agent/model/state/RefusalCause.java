@@ -45,6 +45,8 @@ public enum RefusalCause {
     ALREADY_ASSIGNED,
     /** The VIP is not assigned under that grant. */
     NOT_ASSIGNED,
+    /** The change would grow the state beyond the limit that it names. */
+    STATE_FULL,
     /** It needs a higher feature level than the cluster has. */
     LEVEL_TOO_LOW
 }

@@ -21,15 +21,19 @@ import org.pcollections.TreePMap;
  */
 @SuppressWarnings("JdkObsolete") // a NavigableMap has twenty methods more, which nobody needs
 final class VipTable extends AbstractMap<String, Vip> implements SortedMap<String, Vip> {
-    private static final VipTable EMPTY = new VipTable(TreePMap.empty(), HashTreePMap.empty());
+    private static final VipTable EMPTY = new VipTable(TreePMap.empty(), HashTreePMap.empty(), 0);
 
     private final TreePMap<String, Vip> byName;
     private final HashPMap<InetAddress, PSet<String>> byAddress;
 
+    private final long definitionsSize;
+
     /** Made when it is first needed. Two threads may each make one. */
     private volatile @Nullable List<Vip> inOrder;
 
-    private VipTable(TreePMap<String, Vip> byName, HashPMap<InetAddress, PSet<String>> byAddress) {
+    private VipTable(
+            TreePMap<String, Vip> byName, HashPMap<InetAddress, PSet<String>> byAddress, long definitionsSize) {
+        this.definitionsSize = definitionsSize;
         this.byName = byName;
         this.byAddress = byAddress;
     }
@@ -47,11 +51,26 @@ final class VipTable extends AbstractMap<String, Vip> implements SortedMap<Strin
 
     /** Returns a table with {@code vip}, which replaces the VIP of the same name if there is one. */
     VipTable with(Vip vip) {
-        return new VipTable(byName.plus(vip.name(), vip), occupied(vip.name(), vip.occupied()));
+        Vip before = byName.get(vip.name());
+        long growth = before != null && before.definition().equals(vip.definition())
+                ? 0
+                : StateSize.of(vip.definition()) - sizeOf(vip.name());
+        return new VipTable(
+                byName.plus(vip.name(), vip), occupied(vip.name(), vip.occupied()), definitionsSize + growth);
     }
 
     VipTable without(String name) {
-        return new VipTable(byName.minus(name), occupied(name, Set.of()));
+        return new VipTable(byName.minus(name), occupied(name, Set.of()), definitionsSize - sizeOf(name));
+    }
+
+    /** The sum of the definitions' {@linkplain StateSize sizes}. */
+    long definitionsSize() {
+        return definitionsSize;
+    }
+
+    private long sizeOf(String name) {
+        Vip vip = byName.get(name);
+        return vip == null ? 0 : StateSize.of(vip.definition());
     }
 
     /**

@@ -7,10 +7,12 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.StateSize;
 import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
@@ -61,6 +63,7 @@ abstract class AgentControlPlane implements ControlPlane {
     /** A little less than the server's time limit for a request, so that the client gets an answer with the reason. */
     private static final Duration PATIENCE = Duration.ofMillis(2_800);
 
+    private static final String BODY = "body";
     private static final int MOVE_LOOKS = 10;
     private static final Duration BETWEEN_MOVE_LOOKS = Duration.ofMillis(100);
 
@@ -94,6 +97,11 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** The leader's confirmed view, asked for now. */
     abstract View freshView() throws ClusterUnavailableException;
+
+    /** The newest state that this node knows. A spare's is about a second old. */
+    ClusterState knownState() {
+        return consensus.applied().state();
+    }
 
     /** Called after each proposal, which may have outdated what this node has cached. */
     void proposed() {}
@@ -139,6 +147,9 @@ abstract class AgentControlPlane implements ControlPlane {
             }
         }
         Command.Transaction transaction = ChangeSetCheck.transaction(changes, present.vips());
+        if (dryRun) {
+            checkRoom(knownState(), transaction);
+        }
         Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(conditions, transaction);
         if (refusal.isPresent()) {
             throw new ConflictException("set", ProblemReason.CONFLICT, notApplied(refusal.get()));
@@ -426,17 +437,32 @@ abstract class AgentControlPlane implements ControlPlane {
                 .collect(Collectors.toSet());
     }
 
-    /** Commits a command if the conditions are met. Returns the reason if the log refuses it for another. */
+    /** Commits a command if the conditions are met and the state has room. Returns the reason if the log refuses it for another. */
     private Optional<RefusalCause> propose(WriteConditions conditions, Command command)
             throws ClusterUnavailableException, ConflictException {
-        if (conditions.isEmpty()) {
-            return propose(command);
+        Command guarded = conditions.isEmpty() ? command : conditions.guard(command);
+        ClusterState known = knownState();
+        Command limited = new Command.Limited(guarded, StateSize.limit());
+        boolean logChecks = known.level().covers(limited.neededLevel());
+        if (!logChecks) {
+            checkRoom(known, guarded);
         }
-        Optional<RefusalCause> refusal = propose(conditions.guard(command));
+        Optional<RefusalCause> refusal = propose(logChecks ? limited : guarded);
+        if (refusal.equals(Optional.of(RefusalCause.STATE_FULL))) {
+            throw OtherRefusals.conflict(BODY, RefusalCause.STATE_FULL);
+        }
         if (refusal.equals(Optional.of(RefusalCause.NOT_AS_EXPECTED))) {
             throw conditions.notMet();
         }
         return refusal;
+    }
+
+    /** Checks the size where the log does not: in a dry run, and below feature level 6. Simultaneous changes can pass together. */
+    private static void checkRoom(ClusterState known, Command change)
+            throws ClusterUnavailableException, ConflictException {
+        if (!StateSize.allows(known, known.apply(change).state(), StateSize.limit())) {
+            throw OtherRefusals.conflict(BODY, RefusalCause.STATE_FULL);
+        }
     }
 
     /** Commits one command. Returns the reason if the log refuses it. */

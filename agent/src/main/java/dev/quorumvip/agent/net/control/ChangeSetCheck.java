@@ -10,12 +10,15 @@ import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks a change set against the cluster's VIPs, in the same way for a dry run and a real one. It needs no copy of the log. */
 final class ChangeSetCheck {
@@ -27,9 +30,18 @@ final class ChangeSetCheck {
     /** The command that makes the changes. */
     static Command.Transaction transaction(VipChangeSet changes, List<VipStatus> vips) throws ControlPlaneException {
         Map<String, VipDefinition> present = new HashMap<>();
+        Set<String> wanted = changes.set().values().stream()
+                .flatMap(definition -> definition.addresses().stream())
+                .map(address -> IpText.of(address.ip()))
+                .collect(Collectors.toSet());
         for (VipStatus vip : vips) {
+            // The others cannot affect the result, and reading all would take time in proportion to the cluster's size.
+            boolean concerned = changes.set().containsKey(vip.name())
+                    || changes.delete().contains(vip.name())
+                    || vip.addresses().stream().anyMatch(cidr -> wanted.contains(cidr.split("/", 2)[0]));
             // A VIP that is being deleted keeps its addresses until its holder has released them.
-            if (DefinitionReader.read(Json.tree(vip.spec())) instanceof Reading.Read(VipDefinition definition)) {
+            if (concerned
+                    && DefinitionReader.read(Json.tree(vip.spec())) instanceof Reading.Read(VipDefinition definition)) {
                 present.put(vip.name(), definition);
             }
         }

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -164,6 +165,19 @@ public final class LoopControlPlane extends AgentControlPlane {
                 .orElseThrow(
                         () -> new ClusterUnavailableException(
                                 "the request's condition cannot be checked, because no leader with a majority answers. Changes are possible again when a majority is back"));
+    }
+
+    @Override
+    ClusterState knownState() {
+        ClusterState replica = super.knownState();
+        return replica.isVoter(parts.self())
+                ? replica
+                : waiter.orElse(
+                        loop.ask(() -> lifecycle
+                                .cluster()
+                                .map(in -> in.holder().learnedState())
+                                .orElse(replica)),
+                        () -> replica);
     }
 
     @Override

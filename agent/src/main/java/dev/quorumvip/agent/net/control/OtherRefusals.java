@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.control;
 
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.StateSize;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.api.ProblemReason;
@@ -13,6 +14,9 @@ final class OtherRefusals {
     static String text(RefusalCause cause) {
         return switch (cause) {
             case NOT_FOUNDED -> "the cluster has not been created yet";
+            case STATE_FULL ->
+                "the cluster's definitions would exceed their limit of " + (StateSize.limit() >> 20)
+                        + " MiB. Delete or shorten some, or give all agents a larger heap";
             case LEVEL_TOO_LOW ->
                 "the change needs a higher feature level than the cluster has. Upgrade all members, then run 'quorumvip finish-upgrade'";
             default ->
@@ -28,7 +32,11 @@ final class OtherRefusals {
         }
         return new ConflictException(
                 field,
-                cause == RefusalCause.LEVEL_TOO_LOW ? ProblemReason.FEATURE_LEVEL : ProblemReason.CONFLICT,
+                switch (cause) {
+                    case LEVEL_TOO_LOW -> ProblemReason.FEATURE_LEVEL;
+                    case STATE_FULL -> ProblemReason.STATE_FULL;
+                    default -> ProblemReason.CONFLICT;
+                },
                 text(cause));
     }
 }

@@ -22,7 +22,7 @@ import java.util.Set;
  *
  * @param heartbeat how often a stream without events writes something
  */
-record EventRoutes(ControlPlane plane, Duration heartbeat) {
+record EventRoutes(ControlPlane plane, Duration heartbeat, SharedReads lists) {
     private static final String SINCE = "since";
     private static final String VIP = "vip";
     private static final String FOLLOW = "follow";
@@ -84,7 +84,7 @@ record EventRoutes(ControlPlane plane, Duration heartbeat) {
                     Map.of("X-Accel-Buffering", "no"),
                     new EventStream(log, plane, place, vip, heartbeat));
         }
-        return Response.json(200, new EventList(kept(log, place, vip)));
+        return lists.answer(place + " " + vip, () -> Response.json(200, new EventList(kept(log, place, vip))));
     }
 
     private static List<ClusterEvent> kept(EventLog log, EventId after, Optional<String> vip) {

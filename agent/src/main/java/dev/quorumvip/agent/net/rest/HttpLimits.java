@@ -77,7 +77,7 @@ public final class HttpLimits {
 
     /**
      * The maximum with TLS is lower: a connection needs some 130 KB, anybody can open one without a certificate, and the
-     * heap has 48 MB.
+     * heap is small.
      */
     private static final String TLS_CONNECTIONS = "128";
 

@@ -11,11 +11,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** The routes for monitoring: {@code /livez}, {@code /readyz}, {@code /metrics} and {@code /holder/NAME}. */
-record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
+record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics, SharedReads scrapes) {
     static final String HOLDER = "/holder/";
 
     /** The Prometheus text format, which {@link PrometheusMeterRegistry#scrape()} writes. */
     private static final String METRICS_MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    /** Scrapes wait only for each other, so that they work while the agent is busy. */
+    ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
+        this(probes, metrics, new SharedReads());
+    }
 
     void addTo(Router router) {
         router.add(
@@ -71,7 +76,10 @@ record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
         return new Response(yes ? 200 : 503, "application/json", Map.of(), Json.bytes(body));
     }
 
-    private Response metrics(Request request) {
-        return new Response(200, METRICS_MEDIA_TYPE, Map.of(), metrics.scrape().getBytes(StandardCharsets.UTF_8));
+    private Response metrics(Request request) throws ControlPlaneException {
+        return scrapes.answer(
+                "metrics",
+                () -> new Response(
+                        200, METRICS_MEDIA_TYPE, Map.of(), metrics.scrape().getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,16 +1,22 @@
 package dev.quorumvip.agent.net.rest;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.quorumvip.agent.model.check.Credentials;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.Json;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -22,21 +28,63 @@ final class Redaction {
     private static final Set<String> QUOTING = Set.of(
             FindingCode.HEALTH_CHECK_FAILS.name(), FindingCode.HOOK_FAILED.name(), FindingCode.RELOAD_FAILED.name());
 
+    /** The results by the identity of the original, which many clients may share. */
+    private static final Map<byte[], WeakReference<byte[]>> RESULTS = new WeakHashMap<>();
+
     private Redaction() {}
 
     static Response in(Response response) throws IOException {
         if (!response.contentType().equals("application/json")) {
             return response;
         }
-        String text = new String(response.body(), StandardCharsets.ISO_8859_1);
-        if (Stream.of("\"healthChecks\"", "\"checks\"", "\"findings\"").noneMatch(text::contains)) {
-            return response;
+        byte[] body =
+                response.body().length <= HttpLimits.WRITE_BYTES ? redacted(response.body()) : inTurn(response.body());
+        return new Response(response.status(), response.contentType(), response.headers(), body);
+    }
+
+    private static synchronized byte[] inTurn(byte[] json) throws IOException {
+        WeakReference<byte[]> earlier = RESULTS.get(json);
+        byte[] result = earlier == null ? null : earlier.get();
+        if (result == null) {
+            result = redacted(json);
+            RESULTS.put(json, new WeakReference<>(result));
         }
-        JsonNode body = Json.mapper().readTree(response.body());
+        return result;
+    }
+
+    private static byte[] redacted(byte[] json) throws IOException {
+        String text = new String(json, StandardCharsets.ISO_8859_1);
+        if (Stream.of("\"healthChecks\"", "\"checks\"", "\"findings\"").noneMatch(text::contains)) {
+            return json;
+        }
+        try (JsonParser in = Json.parser(json)) {
+            return Json.bytes(
+                    redacted(in.nextToken() == JsonToken.START_OBJECT ? readObject(in) : in.readValueAsTree()));
+        }
+    }
+
+    /** Redacts the elements of {@code vips} one by one, and keeps them as text. The tree of all would not fit into the heap. */
+    private static JsonNode readObject(JsonParser in) throws IOException {
+        ObjectNode object = Json.mapper().createObjectNode();
+        for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
+            if (in.nextToken() == JsonToken.START_ARRAY && field.equals("vips")) {
+                ArrayNode vips = object.putArray(field);
+                while (in.nextToken() != JsonToken.END_ARRAY) {
+                    vips.addRawValue(new RawValue(
+                            redacted(in.<JsonNode>readValueAsTree()).toString()));
+                }
+            } else {
+                object.set(field, in.readValueAsTree());
+            }
+        }
+        return object;
+    }
+
+    private static JsonNode redacted(JsonNode body) {
         body.findValues("healthChecks").forEach(checks -> checks.forEach(Redaction::hide));
         body.findParents("checks").forEach(Redaction::hideOutput);
         body.findParents("findings").forEach(Redaction::hideDetails);
-        return new Response(response.status(), response.contentType(), response.headers(), Json.bytes(body));
+        return body;
     }
 
     private static void hide(JsonNode check) {

@@ -183,7 +183,7 @@ public final class RestServer implements AutoCloseable {
         new DqliteRoutes(plane, validator, shared).addTo(router);
         new V1Routes(plane, validator, shared).addTo(router);
         new RecoveryRoutes(plane.recovery()).addTo(router);
-        new EventRoutes(plane, heartbeat).addTo(router);
+        new EventRoutes(plane, heartbeat, new SharedReads()).addTo(router);
         ProbeRoutes probes = new ProbeRoutes(plane, metrics);
         probes.addTo(router);
         probes.addHolderProbeTo(router, plane::holds);

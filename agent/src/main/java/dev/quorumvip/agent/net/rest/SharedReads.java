@@ -9,13 +9,17 @@ final class SharedReads {
 
     /** Adds a route whose JSON does not depend on the request. */
     void addTo(Router router, Operation operation, SharedAnswers.Source<?, ControlPlaneException> json) {
-        router.add(operation, request -> {
-            try {
-                return responses.get(operation.template, () -> Response.json(200, json.answer()));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return Problems.unavailable(ProblemReason.BUSY, "the request was cancelled");
-            }
-        });
+        router.add(operation, request -> answer(operation.template, () -> Response.json(200, json.answer())));
+    }
+
+    /** @param question equal for requests that have the same response */
+    Response answer(String question, SharedAnswers.Source<Response, ControlPlaneException> response)
+            throws ControlPlaneException {
+        try {
+            return responses.get(question, response);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Problems.unavailable(ProblemReason.BUSY, "the request was cancelled");
+        }
     }
 }

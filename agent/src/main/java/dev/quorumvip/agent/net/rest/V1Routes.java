@@ -70,10 +70,12 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                 new Operation("GET", "/v1/status", "status", "Get the status of this node and the cluster")
                         .replies(200, NodeStatus.class, "The status"),
                 plane::status);
-        router.add(
-                new Operation("GET", "/v1/health", "health", "List the health checks that this node runs")
-                        .replies(200, HealthReport.class, "The checks"),
-                request -> Response.json(200, plane.health()));
+        new SharedReads()
+                .addTo(
+                        router,
+                        new Operation("GET", "/v1/health", "health", "List the health checks that this node runs")
+                                .replies(200, HealthReport.class, "The checks"),
+                        plane::health);
         router.add(
                 new Operation("GET", "/v1/subnets", "subnets", "List the subnets of this machine")
                         .replies(200, SubnetList.class, "The subnets"),

@@ -41,6 +41,10 @@ public final class EligibilityReporter {
 
     /** After a boot, a service may start this much later than the agent, and then have its former role. */
     public static final Duration SERVICE_STARTS_WITHIN = Duration.ofSeconds(30);
+    /** A report lists all VIPs. With this many, the results of their checks are gathered, or a burst would take quadratic time. */
+    private static final int MANY = 100;
+
+    private static final Duration GATHER = Duration.ofMillis(20);
 
     /** Runs health checks, and reports changes with {@link EligibilityReporter#healthChanged}. */
     @FunctionalInterface
@@ -80,6 +84,7 @@ public final class EligibilityReporter {
     /** The keys of the checks that have passed at some time since the agent started. */
     private final Set<String> passedOnce = new HashSet<>();
 
+    private final Alarm report;
     private final Map<String, VipHealth> health = new HashMap<>();
     private final Map<String, Long> failingSince = new HashMap<>();
     private SortedMap<String, Defined> definitions = new TreeMap<>();
@@ -114,6 +119,7 @@ public final class EligibilityReporter {
         this.started = new Alarm(loop, this::changed);
         long startingUntil = loop.now() + SERVICE_STARTS_WITHIN.toNanos();
         this.startingNanosLeft = () -> startingUntil - loop.now();
+        this.report = new Alarm(loop, this::changed);
     }
 
     /**
@@ -181,7 +187,11 @@ public final class EligibilityReporter {
             if (now == VipHealth.PASSING) {
                 passedOnce.add(vip);
             }
-            changed();
+            if (watched.size() < MANY) {
+                changed();
+            } else {
+                report.within(GATHER);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ public final class CheckRun {
     final ScheduledCheck watch;
     private final long number;
     private final RunQueue queue;
+    private boolean starting = true;
     private boolean counted = true;
 
     /** Whether it has timed out. That counted as a failure, so its result is ignored. */
@@ -30,10 +31,19 @@ public final class CheckRun {
         return watch.check;
     }
 
+    /** The run has had its time to start, so it presumably waits for something. */
+    void started() {
+        if (starting) {
+            starting = false;
+            queue.started();
+        }
+    }
+
     /**
      * Lets another run start. This also happens when a run is late, so that runs which never end do not block others.
      */
     void letNextStart() {
+        started();
         if (counted) {
             counted = false;
             queue.ended();

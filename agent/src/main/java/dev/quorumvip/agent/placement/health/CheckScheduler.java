@@ -38,7 +38,8 @@ import java.util.random.RandomGenerator;
  *   <li>After a failure, a check with a retry interval runs again that long after the run has ended, until it passes or reaches
  *       the failure threshold.
  *   <li>After {@link #expedite}, a check runs more often for a few seconds. Its thresholds stay the same.
- *   <li>The number of concurrent runs is limited. The timeout of a queued run begins when the run starts.
+ *   <li>The number of concurrent runs is limited. Checks that keep timing out have a limit of their own, so that they delay
+ *       no others. The timeout of a queued run begins when the run starts.
  *   <li>The first runs of new checks are staggered over at most their interval, and stay staggered.
  * </ul>
  *
@@ -51,19 +52,22 @@ public final class CheckScheduler {
     /** The first runs of new checks are staggered by this much per check: 1,000 checks start over one second. */
     static final Duration SPREAD_PER_CHECK = Duration.ofMillis(1);
 
-    /** The maximum number of concurrent network checks. Each needs a few kilobytes. */
-    private static final int MAX_NETWORK_RUNS = 256;
+    /** A program that runs for longer than this presumably waits, and leaves the CPU to the next one. */
+    static final Duration STARTING = Duration.ofMillis(100);
 
-    /** The maximum number of concurrent exec checks, which need CPU time. */
-    private static final int MAX_EXEC_RUNS = 8;
+    /** The maximum number of exec checks that are starting, which needs CPU time. */
+    private static final int MAX_STARTING = 8;
 
     private record Alarm(long atNanos, ScheduledCheck watch, Consumer<Moment> rings) {}
 
     private CheckPolicy policy;
     private final HealthMetrics metrics;
     private final RandomGenerator random;
-    private final RunQueue network;
+    // A run over TLS needs some 30 KB. A program needs a thread, and its processes count towards the unit's TasksMax.
+    private final RunQueue network = new RunQueue(384);
+    private final RunQueue hangingNetwork = new RunQueue(128);
     private final RunQueue exec;
+    private final RunQueue hangingExec = new RunQueue(64);
 
     private final Map<HealthCheck, ScheduledCheck> watches = new LinkedHashMap<>();
     private final Map<HealthCheck, CheckRun> activeRuns = new HashMap<>();
@@ -81,16 +85,14 @@ public final class CheckScheduler {
      * @param random staggers the first runs
      */
     public CheckScheduler(CheckPolicy policy, HealthMetrics metrics, RandomGenerator random) {
-        this(policy, metrics, random, MAX_NETWORK_RUNS, MAX_EXEC_RUNS);
+        this(policy, metrics, random, MAX_STARTING);
     }
 
-    CheckScheduler(
-            CheckPolicy policy, HealthMetrics metrics, RandomGenerator random, int maxNetworkRuns, int maxExecRuns) {
+    CheckScheduler(CheckPolicy policy, HealthMetrics metrics, RandomGenerator random, int maxStarting) {
         this.policy = policy;
         this.metrics = metrics;
         this.random = random;
-        this.network = new RunQueue(maxNetworkRuns);
-        this.exec = new RunQueue(maxExecRuns);
+        this.exec = new RunQueue(maxStarting, 128);
     }
 
     /**
@@ -149,7 +151,7 @@ public final class CheckScheduler {
             alarms.remove().rings().accept(now);
         }
         List<CheckRun> begun = new ArrayList<>();
-        for (RunQueue queue : List.of(network, exec)) {
+        for (RunQueue queue : List.of(network, exec, hangingNetwork, hangingExec)) {
             for (Optional<ScheduledCheck> next = queue.next(); next.isPresent(); next = queue.next()) {
                 begun.add(launch(next.get(), queue, now));
             }
@@ -299,7 +301,10 @@ public final class CheckScheduler {
 
     private void await(ScheduledCheck watch) {
         if (!watch.waiting) {
-            (watch.check.kind() == CheckKind.EXEC ? exec : network).await(watch);
+            boolean program = watch.check.kind() == CheckKind.EXEC;
+            RunQueue usual = program ? exec : network;
+            RunQueue hanging = program ? hangingExec : hangingNetwork;
+            (watch.hangs() ? hanging : usual).await(watch);
         }
     }
 
@@ -308,6 +313,9 @@ public final class CheckScheduler {
         activeRuns.put(watch.check, run);
         long deadline = now.nanos() + watch.check.timing().timeout().plus(GRACE).toNanos();
         alarms.add(new Alarm(deadline, watch, at -> timedOut(run, at)));
+        if (queue.paces()) {
+            alarms.add(new Alarm(now.nanos() + STARTING.toNanos(), watch, at -> run.started()));
+        }
         return run;
     }
 

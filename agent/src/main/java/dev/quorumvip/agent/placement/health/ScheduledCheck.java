@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.placement.health;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.api.CheckStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,7 @@ final class ScheduledCheck {
     private @Nullable Instant lastAt;
     private OptionalLong passedAtNanos = OptionalLong.empty();
     private long failingSinceNanos;
+    private boolean timedOut;
     private long passed;
     private long failed;
 
@@ -67,6 +69,7 @@ final class ScheduledCheck {
     boolean take(ProbeResult result, Moment now) {
         lastResult = result.reason();
         lastAt = now.wall();
+        timedOut = result.outcome() == ProbeOutcome.TIMED_OUT;
         if (result.passed()) {
             passed++;
             passedAtNanos = OptionalLong.of(now.nanos());
@@ -100,6 +103,11 @@ final class ScheduledCheck {
      */
     long failingSinceNanos() {
         return failingSinceNanos;
+    }
+
+    /** Whether it is known to fail, and its next run will probably last until the timeout too. */
+    boolean hangs() {
+        return timedOut && state() == CheckState.FAILING;
     }
 
     boolean hasResult() {

@@ -23,6 +23,9 @@ final class Netty {
     /** Twice the largest piece of a snapshot. */
     static final int MESSAGE_BYTES_MAX = 2 << 20;
 
+    /** A spare gets the leader's whole state, or its view of all VIPs, as one answer. */
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+
     /** A fixed HTTP/2 window. By default gRPC sends pings to tune it. */
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -66,7 +69,7 @@ final class Netty {
                 .eventLoopGroup(LOOP)
                 .withOption(ChannelOption.ALLOCATOR, allocator())
                 .flowControlWindow(WINDOW_BYTES)
-                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .maxInboundMessageSize(ANSWER_BYTES_MAX)
                 .directExecutor();
         keepAlive().forEach(builder::withOption);
         return builder;

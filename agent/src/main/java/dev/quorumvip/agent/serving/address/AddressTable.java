@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -119,21 +120,25 @@ public interface AddressTable {
     /** Every address of every interface. */
     List<BoundAddress> list() throws IOException;
 
+    /** Only the wanted addresses, without holding the others in memory. */
+    default List<BoundAddress> list(Predicate<BoundAddress> wanted) throws IOException {
+        return list().stream().filter(wanted).toList();
+    }
+
     /**
      * These addresses with all the prefixes under which their interfaces have them, whoever put them there. While there is
      * one left, the machine answers.
      */
     default List<AddressOnLink> underEveryPrefix(Collection<AddressOnLink> all) throws IOException {
         Set<AddressOnLink> wanted = all.stream().map(AddressOnLink::asSingle).collect(Collectors.toSet());
-        return list().stream()
+        return list(there -> wanted.contains(there.place().asSingle())).stream()
                 .map(BoundAddress::place)
-                .filter(there -> wanted.contains(there.asSingle()))
                 .toList();
     }
 
     /** The addresses that an agent has bound, in this run or an earlier one. */
     default List<BoundAddress> listOurs() throws IOException {
-        return list().stream().filter(BoundAddress::ours).toList();
+        return list(BoundAddress::ours);
     }
 
     /**

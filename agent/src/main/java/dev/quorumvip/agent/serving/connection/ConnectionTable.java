@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The TCP connections and the neighbors of this machine. Its methods may take long. Not safe for use by several threads. */
 public interface ConnectionTable {
@@ -33,7 +34,8 @@ public interface ConnectionTable {
     /** Up to {@code limit} connections that end at these addresses, or were translated from them. */
     List<Entry> list(Set<InetAddress> ips, int limit) throws IOException;
 
-    List<NeighborEntry> neighbors() throws IOException;
+    /** Up to {@code limit} of the wanted neighbors. */
+    List<NeighborEntry> neighbors(Predicate<NeighborEntry> wanted, int limit) throws IOException;
 
     /** Deletes the neighbor entries that the kernel has learned for these addresses. */
     void forgetNeighbors(Set<InetAddress> ips) throws IOException;

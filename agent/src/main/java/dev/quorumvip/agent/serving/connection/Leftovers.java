@@ -182,8 +182,15 @@ final class Leftovers {
         if (fate == Fate.DELETED) {
             return all.toList();
         }
-        Set<InetAddress> behind = kernel.neighbors().stream()
-                .filter(each -> address.interfaceIndex() != 0 && each.interfaceIndex() != address.interfaceIndex())
+        Set<InetAddress> clients =
+                entries.stream().map(entry -> entry.connection().remote()).collect(Collectors.toSet());
+        Set<InetAddress> behind = kernel
+                .neighbors(
+                        each -> address.interfaceIndex() != 0
+                                && each.interfaceIndex() != address.interfaceIndex()
+                                && clients.contains(each.ip()),
+                        Integer.MAX_VALUE)
+                .stream()
                 .map(NeighborEntry::ip)
                 .collect(Collectors.toSet());
         return all.filter(each -> behind.contains(each.remote())).toList();

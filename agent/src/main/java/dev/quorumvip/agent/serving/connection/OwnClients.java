@@ -32,6 +32,9 @@ final class OwnClients {
     /** Clients of a released address stay listed for this long, for a successor that is late. */
     private static final Duration LINGER = Duration.ofSeconds(20);
 
+    /** The kernel keeps 1,024 of each family by default. */
+    private static final int MOST_NEIGHBORS_READ = 16_384;
+
     /** Keeps equal addresses together, so that pages are short, and the same list has the same pages. */
     private static final Comparator<Connection> ORDER = Comparator.<Connection>comparingInt(
                     each -> each.local().hashCode())
@@ -175,9 +178,12 @@ final class OwnClients {
         if (addresses.isEmpty()) {
             return List.of();
         }
-        Map<Integer, List<NeighborEntry>> byInterface = kernel.neighbors().stream()
-                .sorted(Comparator.comparingInt(each -> each.ip().hashCode()))
-                .collect(Collectors.groupingBy(NeighborEntry::interfaceIndex));
+        Set<Integer> interfaces =
+                addresses.stream().map(ServedAddress::interfaceIndex).collect(Collectors.toSet());
+        Map<Integer, List<NeighborEntry>> byInterface =
+                kernel.neighbors(each -> interfaces.contains(each.interfaceIndex()), MOST_NEIGHBORS_READ).stream()
+                        .sorted(Comparator.comparingInt(each -> each.ip().hashCode()))
+                        .collect(Collectors.groupingBy(NeighborEntry::interfaceIndex));
         List<Neighbor> found = new ArrayList<>();
         for (ServedAddress address : addresses) {
             for (NeighborEntry entry : byInterface.getOrDefault(address.interfaceIndex(), List.of())) {

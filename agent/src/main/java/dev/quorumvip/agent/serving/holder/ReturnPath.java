@@ -80,8 +80,7 @@ record ReturnPath(
     boolean isForTheMachineToSay(Optional<NextHop> hop, AddressTable addresses) throws IOException {
         return routes.getFirst() instanceof VipRoute.OnLink(int index, InetAddress subnet, int prefixLength)
                 && hop.filter(h -> h.interfaceIndex() == index).isPresent()
-                && addresses.list().stream()
-                        .filter(own -> !own.ours() && own.interfaceIndex() == index)
+                && addresses.list(own -> !own.ours() && own.interfaceIndex() == index).stream()
                         .anyMatch(own -> new Cidr(subnet, prefixLength).hasInSubnet(own.ip()));
     }
 }

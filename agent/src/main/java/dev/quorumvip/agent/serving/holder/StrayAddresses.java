@@ -48,8 +48,7 @@ public final class StrayAddresses {
         vips.forEach(vip -> vip.addresses()
                 .forEach(address -> byIp.computeIfAbsent(address.ip(), ip -> new ArrayList<>())
                         .add(vip)));
-        List<BoundAddress> there = addresses.list().stream()
-                .filter(address -> byIp.containsKey(address.ip()))
+        List<BoundAddress> there = addresses.list(address -> byIp.containsKey(address.ip())).stream()
                 .filter(address -> address.answers() && holdings.at(address.place()) == null)
                 .toList();
         if (there.isEmpty()) {

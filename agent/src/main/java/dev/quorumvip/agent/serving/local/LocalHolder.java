@@ -196,6 +196,11 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
                         .flatMap(held -> advertised(held.vip().grant()));
     }
 
+    /** The newest state that this node has learned. */
+    public ClusterState learnedState() {
+        return learned;
+    }
+
     /** The definitions of all VIPs; empty until this node has learned them. */
     public Optional<KnownVips> knownVips() {
         return knownVips;

@@ -9,14 +9,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the provider program in the background. Calls that share an address run one after the other, in order. */
 public final class ProviderRunner implements AutoCloseable {
     /** A machine may get hundreds of VIPs at once, and a cloud's command line tool needs about 100 MiB. */
-    private static final int MOST_AT_ONCE = 4;
+    private static final int MOST_STARTING = 4;
+
+    /** A call that takes longer than this may hang, so it lets the next one start. */
+    private static final Duration STARTING = Duration.ofSeconds(2);
+
+    private static final int MOST_AT_ONCE = 32;
 
     /** How long to wait for a killed program to end. */
     private static final Duration KILLED = Duration.ofSeconds(1);
@@ -24,6 +31,12 @@ public final class ProviderRunner implements AutoCloseable {
     private final Provider provider;
     private final ProgramRunner programs;
     private final Semaphore slots = new Semaphore(MOST_AT_ONCE, true);
+    private final Semaphore starting = new Semaphore(MOST_STARTING, true);
+
+    /** For the VIPs whose last call was killed at its timeout. They wait only for each other. */
+    private final Semaphore hangingSlots = new Semaphore(MOST_AT_ONCE / 2, true);
+
+    private final Set<String> hanging = ConcurrentHashMap.newKeySet();
     private final Map<Thread, ProviderCall> unfinished = new ConcurrentHashMap<>();
 
     public ProviderRunner(Provider provider, ProgramRunner programs) {
@@ -66,11 +79,24 @@ public final class ProviderRunner implements AutoCloseable {
         for (Thread thread : earlier) {
             thread.join();
         }
-        slots.acquire();
+        boolean hung = hanging.remove(call.vip());
+        Semaphore limit = hung ? hangingSlots : slots;
+        limit.acquire();
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
         try {
-            return programs.run(call.command(provider.command()), call.environment(), provider.timeout());
+            if (!hung) {
+                starting.acquire();
+                var unused = started.completeOnTimeout(true, STARTING.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenRun(starting::release);
+            }
+            Ended ended = programs.run(call.command(provider.command()), call.environment(), provider.timeout());
+            if (ended.status().isEmpty()) {
+                hanging.add(call.vip());
+            }
+            return ended;
         } finally {
-            slots.release();
+            started.complete(true);
+            limit.release();
         }
     }
 

@@ -119,6 +119,11 @@ final class ClusterSection {
                                 node + " has a lease, but cannot confirm the state of the members and virtual IPs",
                                 "ask again. If this persists, run 'quorumvip status' on a voter, and check the voters' load and cluster ports")
                         .about(node);
+            case Diagnostic.StateNearlyFull(var limit) ->
+                FindingCode.STATE_NEARLY_FULL.of(
+                        "the definitions take over 80% of the agent's limit: changes that grow them beyond "
+                                + (limit >> 20) + " MiB are refused",
+                        "delete or shorten definitions, or give all agents a larger heap. The limit is a third of the heap, which JAVA_TOOL_OPTIONS=-Xmx192m doubles");
             case Diagnostic.MemberDrained(var member) ->
                 FindingCode.MEMBER_DRAINED
                         .of(

@@ -15,6 +15,7 @@ public enum FindingCode {
     VOTER_DISTANT(Severity.WARNING),
     VOTER_WITHOUT_LOG(Severity.WARNING),
     STATUS_UNKNOWN(Severity.WARNING),
+    STATE_NEARLY_FULL(Severity.WARNING),
     MEMBER_DRAINED(Severity.INFO),
     OLDER_RELEASE(Severity.INFO),
     NAME_NOT_CHANGED(Severity.WARNING),

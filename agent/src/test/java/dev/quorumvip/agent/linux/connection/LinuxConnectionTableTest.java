@@ -75,7 +75,7 @@ class LinuxConnectionTableTest {
                 .containsExactlyInAnyOrder(four.connection(), six.connection());
         assertThat(list(10, VIP6)).extracting(Entry::connection).containsExactly(six.connection());
         assertThat(list(1, VIP, VIP6)).hasSize(1);
-        assertThat(net.inNear(table::neighbors))
+        assertThat(net.inNear(() -> table.neighbors(any -> true, 10)))
                 .anyMatch(each -> each.ip().equals(four.connection().remote())
                         && each.mac().equals(MacAddress.parse("02:00:5e:10:00:02")));
     }
@@ -91,7 +91,7 @@ class LinuxConnectionTableTest {
 
         assertThat(net.inNear(() -> {
                     table.forgetNeighbors(Set.of(learned, permanent, InetAddress.ofLiteral(VIP6)));
-                    return table.neighbors();
+                    return table.neighbors(any -> true, 10);
                 }))
                 .extracting(ConnectionTable.NeighborEntry::ip)
                 .contains(permanent, other)

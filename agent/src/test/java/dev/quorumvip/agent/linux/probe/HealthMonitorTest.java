@@ -209,7 +209,7 @@ class HealthMonitorTest {
     void limitsSimultaneousRuns() throws Exception {
         AtomicInteger atOnce = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
-        CountDownLatch full = new CountDownLatch(256);
+        CountDownLatch full = new CountDownLatch(384);
         CountDownLatch go = new CountDownLatch(1);
         CheckTiming seldom = new CheckTiming(Duration.ofSeconds(50), Duration.ofSeconds(50), 1, 1, Duration.ZERO);
         Map<String, List<HealthCheck>> vips = new HashMap<>();
@@ -224,7 +224,7 @@ class HealthMonitorTest {
             });
             vips.put("vip" + i, List.of(one));
         }
-        bench.hanging = 255;
+        bench.hanging = 383;
         bench.update(vips);
         assertThat(full.await(60, TimeUnit.SECONDS)).isTrue();
         bench.hanging = 0;
@@ -232,6 +232,6 @@ class HealthMonitorTest {
         for (int i = 0; i < 400; i++) {
             assertThat(bench.next().after()).isEqualTo(VipHealth.PASSING);
         }
-        assertThat(most.get()).isEqualTo(256);
+        assertThat(most.get()).isEqualTo(384);
     }
 }

@@ -203,6 +203,7 @@ class LogCodecTest {
     private static List<Command> conditionsAndFloor() {
         return List.of(
                 Command.ExpectVip.at("web", 7),
+                new Command.Limited(new Command.DeleteVip("web"), 1),
                 new Command.ExpectLabels(new NodeId(1), new TreeMap<>(Map.of("zone", "a"))),
                 new Command.Found(
                         new UUID(0, 2),

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,16 +254,44 @@ class CheckSchedulerTest {
         bench.finish(bench.underWay.getFirst(), GOOD);
         assertThat(bench.underWay).hasSize(2);
 
-        // Two runs time out, so the last two waiting runs start.
-        bench.advance(millis(520));
+        // Two runs are slow, so the last two waiting runs start.
+        bench.advance(CheckScheduler.STARTING);
         assertThat(bench.begun.keySet()).containsExactlyInAnyOrderElementsOf(scripts);
         assertThat(bench.underWay).hasSize(4);
+        bench.advance(millis(420));
         assertThat(bench.counted).containsExactly("EXEC PASSED 3", "EXEC TIMED_OUT 520", "EXEC TIMED_OUT 520");
         // The timeout of the two that had to wait counts from their real start.
-        bench.advance(millis(519));
+        bench.advance(millis(99));
         assertThat(bench.counted).filteredOn(c -> c.endsWith(" 520")).hasSize(2);
         bench.advance(millis(1));
         assertThat(bench.counted).filteredOn(c -> c.endsWith(" 520")).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void checksThatHangDelayNoOtherVip(boolean programs) {
+        CheckTiming patient = new CheckTiming(Duration.ofMinutes(1), Duration.ofMinutes(1), 1, 1, Duration.ZERO);
+        BiFunction<String, CheckTiming, HealthCheck> kind =
+                programs ? (name, timing) -> new ExecCheck(name, List.of("/bin/true"), timing) : TestChecks::tcp;
+        HealthCheck quick = kind.apply("quick", EACH_SECOND);
+        Map<String, List<HealthCheck>> vips = new HashMap<>(Map.of("db", List.of(quick)));
+        for (int i = 0; i < (programs ? 100 : 300); i++) {
+            vips.put("vip" + i, List.of(kind.apply("hangs" + i, patient)));
+        }
+        bench.answers.put(quick, GOOD);
+        bench.update(vips);
+
+        // While they hang for the first time, and after they were killed and have begun again.
+        for (int round = 0; round < 2; round++) {
+            bench.advance(Duration.ofSeconds(10));
+            int before = bench.begun.getOrDefault(quick, List.of()).size();
+            bench.advance(Duration.ofSeconds(60));
+            assertThat(bench.begun.get(quick)).hasSize(before + 60);
+            List.copyOf(bench.underWay)
+                    .forEach(run -> bench.finish(run, ProbeResult.timedOut(patient.timeout(), patient.timeout())));
+        }
+        bench.advance(Duration.ofSeconds(55));
+        assertThat(bench.underWay).hasSize(programs ? 64 : 128);
     }
 
     @Test

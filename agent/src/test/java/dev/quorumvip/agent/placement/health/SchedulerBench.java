@@ -43,16 +43,12 @@ final class SchedulerBench implements HealthMetrics {
     }
 
     SchedulerBench(RandomGenerator random) {
-        this.scheduler = new CheckScheduler(new CheckPolicy("n1", AllowedCommands.ANY), this, random, 256, 2);
+        this.scheduler = new CheckScheduler(new CheckPolicy("n1", AllowedCommands.ANY), this, random, 2);
     }
 
     SchedulerBench(boolean execAllowed) {
         this.scheduler = new CheckScheduler(
-                new CheckPolicy("n1", execAllowed ? AllowedCommands.ANY : AllowedCommands.NONE),
-                this,
-                () -> 0L,
-                256,
-                2);
+                new CheckPolicy("n1", execAllowed ? AllowedCommands.ANY : AllowedCommands.NONE), this, () -> 0L, 2);
     }
 
     /** The time now. The nanoseconds soon overflow, as those of a monotonic clock may. */

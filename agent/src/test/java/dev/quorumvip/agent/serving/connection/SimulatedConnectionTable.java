@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A kernel that records what it was asked to do. */
 public final class SimulatedConnectionTable implements ConnectionTable {
@@ -43,8 +44,8 @@ public final class SimulatedConnectionTable implements ConnectionTable {
     }
 
     @Override
-    public List<NeighborEntry> neighbors() {
-        return neighbors;
+    public List<NeighborEntry> neighbors(Predicate<NeighborEntry> wanted, int limit) {
+        return neighbors.stream().filter(wanted).limit(limit).toList();
     }
 
     @Override

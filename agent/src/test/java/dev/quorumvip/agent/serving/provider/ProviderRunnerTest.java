@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,19 @@ class ProviderRunnerTest {
         }
         assertThat(Files.readAllLines(said))
                 .containsExactly("web attach 7 2001:db8::5", "web check 7 192.0.2.6", "web detach 7 2001:db8::5");
+    }
+
+    @Test
+    void callsThatHangLetOthersRun() {
+        try (ProviderRunner runner = runner("/bin/sh", "-c", "[ $1 != attach ] || exec sleep 600", "provider")) {
+            List<CompletableFuture<Ended>> hanging = IntStream.range(0, 4)
+                    .mapToObj(i -> runner.start(call(Action.ATTACH, "192.0.2.1" + i)))
+                    .toList();
+            for (int i = 0; i < 2; i++) {
+                assertThat(runner.start(call(Action.CHECK, "192.0.2.6"))).succeedsWithin(LONG);
+            }
+            assertThat(hanging).noneMatch(CompletableFuture::isDone);
+        }
     }
 
     @Test

@@ -66,6 +66,7 @@ final class CatalogueSamples {
                 new Diagnostic.MemberSilent("b", ADDRESS.toString()),
                 new Diagnostic.VoterWithoutLog(),
                 new Diagnostic.StatusUnknown("a"),
+                new Diagnostic.StateNearlyFull(32 << 20),
                 new Diagnostic.VoterDistant("c", List.of("a", "b"), Duration.ofSeconds(2)),
                 new Diagnostic.VoterDistant("c", List.of("a"), Duration.ofSeconds(4)),
                 new MachineDiagnostic.DiskTrouble(DiskState.SLOW, ""),
