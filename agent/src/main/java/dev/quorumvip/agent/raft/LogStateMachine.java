@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -261,8 +262,9 @@ final class LogStateMachine extends BaseStateMachine {
         }
     }
 
-    private static Message message(byte[] bytes) {
-        return Message.valueOf(ByteString.copyFrom(bytes));
+    /** Does not copy the bytes, which never change: many spares share one large answer. */
+private static Message message(byte[] bytes) {
+        return Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
     }
 
     @Override

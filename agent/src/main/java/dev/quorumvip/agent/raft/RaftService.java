@@ -33,7 +33,8 @@ final class RaftService {
     private final SlowestDisk disks;
     private final Sender others;
     private final OneRequestAtATime turn = new OneRequestAtATime();
-    private volatile boolean closing;
+    private final Object encoding = new Object();
+private volatile boolean closing;
     private volatile @Nullable ElectionRights rights;
 
     /** Sends a request to another peer. */
@@ -129,7 +130,10 @@ final class RaftService {
         RaftClientRequest asked = ClientProtoUtils.toRaftClientRequest(RaftClientRequestProto.parseFrom(request));
         RaftPeer leader = leaderToRelayTo(asked);
         RaftClientReply reply = leader == null ? get(raft.submitClientRequestAsync(asked)) : others.ask(leader, asked);
-        return disks.withReport(ClientProtoUtils.toRaftClientReplyProto(reply));
+        // Encoding copies the answer, which may be the whole state.
+synchronized (encoding) {
+return disks.withReport(ClientProtoUtils.toRaftClientReplyProto(reply));
+}
     }
 
     /**

@@ -39,7 +39,7 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
     private static final int HANDSHAKES_MAX = 64;
 
     /** For the buffers and calls of all connections: a sixth of the agent's heap. */
-    private static final long MEMORY_BYTES_MAX = 8 << 20;
+    private static final long MEMORY_BYTES_MAX = 16 << 20;
 
     /** What gRPC and Netty hold for an open call, generously. */
     private static final int CALL_BYTES = 8 << 10;
@@ -100,9 +100,19 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
         return open.values().stream().filter(which).count();
     }
 
-    /** Ends the connection that holds most, so that a member's small calls survive another client's large ones. */
+    /** Whether the buffers have room for a large answer. It has to leave some, or the next read would end a connection. */
+boolean hasRoomFor(int bytes) {
+long used = memory();
+return used < MEMORY_BYTES_MAX / 4 || used + bytes < MEMORY_BYTES_MAX * 3 / 4;
+}
+
+private long memory() {
+return open.values().stream().mapToLong(Connection::memory).sum();
+}
+
+/** Ends the connection that holds most, so that a member's small calls survive another client's large ones. */
     private void limitMemory() {
-        if (open.values().stream().mapToLong(Connection::memory).sum() > MEMORY_BYTES_MAX) {
+        if (memory() > MEMORY_BYTES_MAX) {
             Collections.max(open.values(), Comparator.comparingLong(Connection::memory))
                     .refuse("this client's unfinished requests use too much memory");
         }
