@@ -70,23 +70,9 @@ class StateLimitIT {
                         "address",
                         address(i),
                         "healthChecks",
-                        many(16, n -> check(i + "-" + n, "tcp", Map.of("port", 1))))),
-        CA_BUNDLES(
-                1,
-                i -> Map.of(
-                        "address",
-                        address(i),
-                        "healthChecks",
-                        List.of(check(
-                                "" + i,
-                                "http",
-                                Map.of(
-                                        "port",
-                                        StartOptions.HTTP_PORT,
-                                        "scheme",
-                                        "https",
-                                        "tls",
-                                        Map.of("ca", "# " + i + "\n" + BUNDLE))))));
+                        many(16, n -> check(i + "-" + n, "0s", "tcp", Map.of("port", 1))))),
+        CA_BUNDLES(1, i -> withBundle(i, "0s")),
+        UNUSED_CA_BUNDLES(1, i -> withBundle(i, "1h"));
 
         private final int batch;
 
@@ -109,9 +95,33 @@ class StateLimitIT {
     @Tag("size")
     @ParameterizedTest
     @Execution(ExecutionMode.SAME_THREAD)
-    @EnumSource(names = "CA_BUNDLES", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(to = "CHECKS")
     void survivesAStateThatIsFullOf(Dimension dimension) throws Exception {
         survives(dimension);
+    }
+
+    /** As much as ended an agent of 0.5.0, which had no limit. Here, a larger heap lets it in. */
+    @Test
+    @Tag("size")
+    void aStateAboveTheLimitOpensAndCanBeReduced() throws Exception {
+        try (TestNetwork network = TestNetwork.create(1);
+                Cluster cluster = Cluster.withLongLease(network, "StateLimitIT-above")) {
+            Node node = cluster.nodes().getFirst();
+            cluster.javaOptions("-Xmx320m");
+            cluster.found(cluster.nodes());
+            assertThat(cluster.awaitFounded(PATIENCE)).isTrue();
+            int vips = fill(cluster, node, Dimension.UNUSED_CA_BUNDLES);
+            assertThat(vips).isGreaterThan(200);
+            cluster.kill(node);
+
+            cluster.javaOptions("");
+            cluster.start(node);
+            awaitHeld(cluster, vips);
+            readEveryRoute(cluster, node);
+            assertThat(cluster.rest(node).putVip(address(vips)).status()).isEqualTo(409);
+            cluster.awaitAccepted(() -> cluster.rest(node).request("DELETE", "/v1/vips/v1", ""));
+            awaitHeld(cluster, vips - 1);
+        }
     }
 
     private static void survives(Dimension dimension) throws Exception {
@@ -228,9 +238,17 @@ class StateLimitIT {
         return Fleet.address(index) + "/32";
     }
 
+    /** Each bundle is different, so that they share no memory. */
+    private static Map<String, Object> withBundle(int index, String startDelay) {
+        Map<String, Object> https = Map.of(
+                "port", StartOptions.HTTP_PORT, "scheme", "https", "tls", Map.of("ca", "# " + index + "\n" + BUNDLE));
+        return Map.of("address", address(index), "healthChecks", List.of(check("" + index, startDelay, "http", https)));
+    }
+
     /** With its weight, a failure of the check leaves the VIP held. */
-    private static Map<String, Object> check(String name, String kind, Map<String, Object> settings) {
-        return Map.of("name", "c" + name, "interval", "1m", "weight", -1, kind, settings);
+    private static Map<String, Object> check(
+            String name, String startDelay, String kind, Map<String, Object> settings) {
+        return Map.of("name", "c" + name, "interval", "1m", "startDelay", startDelay, "weight", -1, kind, settings);
     }
 
     private static List<Object> many(int count, IntFunction<Object> each) {

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.raft;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -44,6 +43,7 @@ import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -263,7 +263,7 @@ final class LogStateMachine extends BaseStateMachine {
     }
 
     /** Does not copy the bytes, which never change: many spares share one large answer. */
-private static Message message(byte[] bytes) {
+    private static Message message(byte[] bytes) {
         return Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
     }
 

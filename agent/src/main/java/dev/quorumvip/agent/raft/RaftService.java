@@ -34,7 +34,7 @@ final class RaftService {
     private final Sender others;
     private final OneRequestAtATime turn = new OneRequestAtATime();
     private final Object encoding = new Object();
-private volatile boolean closing;
+    private volatile boolean closing;
     private volatile @Nullable ElectionRights rights;
 
     /** Sends a request to another peer. */
@@ -131,9 +131,9 @@ private volatile boolean closing;
         RaftPeer leader = leaderToRelayTo(asked);
         RaftClientReply reply = leader == null ? get(raft.submitClientRequestAsync(asked)) : others.ask(leader, asked);
         // Encoding copies the answer, which may be the whole state.
-synchronized (encoding) {
-return disks.withReport(ClientProtoUtils.toRaftClientReplyProto(reply));
-}
+        synchronized (encoding) {
+            return disks.withReport(ClientProtoUtils.toRaftClientReplyProto(reply));
+        }
     }
 
     /**

@@ -101,16 +101,16 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
     }
 
     /** Whether the buffers have room for a large answer. It has to leave some, or the next read would end a connection. */
-boolean hasRoomFor(int bytes) {
-long used = memory();
-return used < MEMORY_BYTES_MAX / 4 || used + bytes < MEMORY_BYTES_MAX * 3 / 4;
-}
+    boolean hasRoomFor(int bytes) {
+        long used = memory();
+        return used < MEMORY_BYTES_MAX / 4 || used + bytes < MEMORY_BYTES_MAX * 3 / 4;
+    }
 
-private long memory() {
-return open.values().stream().mapToLong(Connection::memory).sum();
-}
+    private long memory() {
+        return open.values().stream().mapToLong(Connection::memory).sum();
+    }
 
-/** Ends the connection that holds most, so that a member's small calls survive another client's large ones. */
+    /** Ends the connection that holds most, so that a member's small calls survive another client's large ones. */
     private void limitMemory() {
         if (memory() > MEMORY_BYTES_MAX) {
             Collections.max(open.values(), Comparator.comparingLong(Connection::memory))

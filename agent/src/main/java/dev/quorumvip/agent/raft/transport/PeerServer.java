@@ -38,9 +38,9 @@ public final class PeerServer implements AutoCloseable {
     private static final int REQUEST_OVERHEAD_BYTES = 4 << 10;
 
     /** Only the state or the status of more than a thousand VIPs is this large. */
-private static final int LARGE_ANSWER_BYTES = 3 << 19;
+    private static final int LARGE_ANSWER_BYTES = 3 << 19;
 
-/** The timeout for the first request of a call. No agent waits longer than this for the answer. */
+    /** The timeout for the first request of a call. No agent waits longer than this for the answer. */
     private static final Duration FIRST_REQUEST = Duration.ofSeconds(10);
 
     /** The timeout for a connection without calls. */
@@ -58,11 +58,11 @@ private static final int LARGE_ANSWER_BYTES = 3 << 19;
 
     private final InboundConnections connections;
     private final Semaphore requestBytes = new Semaphore(REQUEST_BYTES_MAX);
-    
-/** For those that wait for Netty's thread. */
-private final Semaphore largeAnswers = new Semaphore(2);
 
-private final Server server;
+    /** For those that wait for Netty's thread. */
+    private final Semaphore largeAnswers = new Semaphore(2);
+
+    private final Server server;
 
     public PeerServer(InetSocketAddress address, PortSecurity security, Map<PeerMethod, Answer> answers) {
         connections = new InboundConnections(security);
@@ -196,10 +196,10 @@ private final Server server;
                 try {
                     byte[] reply = answer.to(request);
                     if (reply.length < LARGE_ANSWER_BYTES) {
-Netty.LOOP.execute(() -> send(reply));
-} else {
-sendIfThereIsRoom(reply);
-}
+                        Netty.LOOP.execute(() -> send(reply));
+                    } else {
+                        sendIfThereIsRoom(reply);
+                    }
                 } catch (IOException | InterruptedException | RuntimeException e) {
                     Netty.LOOP.execute(() -> close(Status.INTERNAL.withDescription(String.valueOf(e.getMessage()))));
                 } finally {
@@ -209,23 +209,23 @@ sendIfThereIsRoom(reply);
         }
 
         /** Callers repeat a query that takes too long, so large answers would pile up on a busy leader. */
-private void sendIfThereIsRoom(byte[] reply) {
-Runnable refuse = () -> close(Status.UNAVAILABLE.withDescription("other large answers are being sent"));
-if (!largeAnswers.tryAcquire()) {
-Netty.LOOP.execute(refuse);
-return;
-}
-Netty.LOOP.execute(() -> {
-largeAnswers.release();
-if (connections.hasRoomFor(reply.length)) {
-send(reply);
-} else {
-refuse.run();
-}
-});
-}
+        private void sendIfThereIsRoom(byte[] reply) {
+            Runnable refuse = () -> close(Status.UNAVAILABLE.withDescription("other large answers are being sent"));
+            if (!largeAnswers.tryAcquire()) {
+                Netty.LOOP.execute(refuse);
+                return;
+            }
+            Netty.LOOP.execute(() -> {
+                largeAnswers.release();
+                if (connections.hasRoomFor(reply.length)) {
+                    send(reply);
+                } else {
+                    refuse.run();
+                }
+            });
+        }
 
-private void send(byte[] reply) {
+        private void send(byte[] reply) {
             answering = false;
             if (closed) {
                 return;

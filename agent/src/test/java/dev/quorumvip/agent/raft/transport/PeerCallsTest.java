@@ -14,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,18 @@ class PeerCallsTest {
         for (int length : new int[] {0, 1, 1 << 14, 100_000, Netty.MESSAGE_BYTES_MAX}) {
             assertThat(client.call(ECHO, bytes(length), LONG)).isEqualTo(bytes(length));
             assertThat(client.call(ECHO_EACH, bytes(length), LONG)).isEqualTo(bytes(length));
+        }
+    }
+
+    @Test
+    void aLargeAnswerArrivesAndLeavesRoomForTheNext() throws Exception {
+        byte[] state = bytes(12 << 20);
+        server.close();
+        server = new PeerServer(address, PortSecurity.none(), Map.of(ECHO, request -> state));
+        server.start();
+        for (int i = 0; i < 3; i++) {
+            assertThat(Arrays.mismatch(client.call(ECHO, bytes(1), LONG), state))
+                    .isEqualTo(-1);
         }
     }
 

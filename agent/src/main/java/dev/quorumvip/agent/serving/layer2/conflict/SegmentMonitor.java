@@ -569,8 +569,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
 
     private Optional<Inet6Address> readLinkLocal(Link link) {
         try {
-            return addresses.list().stream()
-                    .filter(address -> address.interfaceIndex() == link.index() && !address.ours())
+            return addresses.list(address -> address.interfaceIndex() == link.index() && !address.ours()).stream()
                     .map(BoundAddress::ip)
                     .filter(InetAddress::isLinkLocalAddress)
                     .filter(Inet6Address.class::isInstance)

@@ -257,8 +257,7 @@ public final class ReachMonitor {
     /** None while the machine lacks its cluster address. It can then report nothing. */
     private Set<Integer> clusterInterfaces() {
         try {
-            return addresses.list().stream()
-                    .filter(address -> address.ip().equals(clusterAddress))
+            return addresses.list(address -> address.ip().equals(clusterAddress)).stream()
                     .map(BoundAddress::interfaceIndex)
                     .collect(Collectors.toSet());
         } catch (IOException e) {
