@@ -397,10 +397,14 @@ public final class AllocationPlanner {
 
     private Optional<Address> nextFree(List<Pool> candidates, Family family) {
         return candidates.stream()
-                .map(pool -> supplies.computeIfAbsent(
-                        pool.name(), name -> new FreeAddresses(pool, history, taken::containsKey)))
+                .map(pool ->
+                        supplies.computeIfAbsent(pool.name(), name -> new FreeAddresses(pool, history, this::isInUse)))
                 .flatMap(supply -> supply.next(family).stream())
                 .findFirst();
+    }
+
+    private boolean isInUse(Address address) {
+        return taken.containsKey(address) || reserved.externalIps().contains(address);
     }
 
     private static RefusedException nothingLeft(List<Pool> candidates, List<Family> missing) {

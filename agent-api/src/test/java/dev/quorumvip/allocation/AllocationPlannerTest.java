@@ -33,7 +33,7 @@ class AllocationPlannerTest {
     }
 
     private static Reservations reserving(Map<Address, String> nodes) {
-        return new Reservations(nodes, Map.of(), () -> List.of(AddressRange.network("192.0.2.0/24")));
+        return new Reservations(nodes, Map.of(), Set.of(), () -> List.of(AddressRange.network("192.0.2.0/24")));
     }
 
     private static Pool onRequest(Pool pool) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,23 @@ final class Chart {
     /** All that {@code helm template} prints with the default values. */
     static String template() {
         return render(COPY).yaml();
+    }
+
+    /** What Helm makes of these values in place of the chart's own, as with {@code helm upgrade --reuse-values}. */
+    static Rendered renderReusing(Path values) throws IOException {
+        Path chart = copyTo(COPIES.resolve("reusing"));
+        Files.copy(values, chart.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
+        return render(chart);
+    }
+
+    /** What Helm makes of this values file. */
+    static Rendered renderWith(Path values) {
+        return new Rendered(new Helm(COPY)
+                .template()
+                .withName(RELEASE)
+                .withNamespace(NAMESPACE)
+                .withValuesFile(values)
+                .call());
     }
 
     /** What Helm makes of a chart of somebody else's that depends on this one, if {@code quorum-vip.enabled}. */

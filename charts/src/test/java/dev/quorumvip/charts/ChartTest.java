@@ -240,6 +240,18 @@ class ChartTest {
     }
 
     @Test
+    void theValuesOfThePreviousReleaseStillWork() throws IOException {
+        Path values = Path.of("src/test/resources/released-values.yaml").toAbsolutePath();
+
+        assertThat(List.of(Chart.renderWith(values), Chart.renderReusing(values)))
+                .allSatisfy(rendered -> {
+                    assertThat(rendered.all(DaemonSet.class)).hasSize(1);
+                    assertThat(rendered.all(Deployment.class)).hasSize(1);
+                    assertThat(rendered.yaml()).doesNotContain("<no value>", "<nil>", "%!");
+                });
+    }
+
+    @Test
     void theUninstallGuardIsOnUnlessItIsSwitchedOff() {
         assertThat(Chart.render("uninstallGuard=null").yaml()).contains("kind: ValidatingAdmissionPolicy");
         assertThat(Chart.render("uninstallGuard=false").yaml()).doesNotContain("ValidatingAdmissionPolicy");

@@ -9,6 +9,7 @@ import dev.quorumvip.kubetesting.Kubectl;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +137,49 @@ class InstallationIT {
                 .contains("node/only drained");
     }
 
+    /** The API server gives a new Node the taint {@code not-ready}. */
+    @Test
+    void theOperatorIsScheduledOnAServerOfRke2AndOnTheHostNetworkAlsoBeforeItIsReady() throws Exception {
+        kubectl("create namespace scheduled");
+        apply("""
+                apiVersion: v1
+                kind: Node
+                metadata: {name: server, labels: {kubernetes.io/os: linux, kubernetes.io/hostname: server}}
+                spec: {taints: [{key: CriticalAddonsOnly, value: "true", effect: NoExecute}]}
+                status: {allocatable: {cpu: "2", memory: 4Gi, pods: "110"}}
+                """);
+        try (AutoCloseable _ = KUBE.server().startScheduler()) {
+            createOperatorPod("usual");
+            createOperatorPod("on-host", "operator.hostNetwork=true");
+            String await = "-n scheduled wait --timeout=2m --for=condition=PodScheduled";
+            kubectl(await + " pod/on-host");
+            kubectl(await + "=False pod/usual");
+
+            kubectl("-n scheduled delete pod on-host --force");
+            kubectl("taint node server node.kubernetes.io/not-ready-");
+            kubectl(await + " pod/usual");
+        } finally {
+            kubectl("-n scheduled delete pod --all --force");
+            kubectl("delete node server");
+        }
+    }
+
+    private static void createOperatorPod(String name, String... values) {
+        KUBE.admin()
+                .resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace("scheduled")
+                        .endMetadata()
+                        .withSpec(Chart.render(values)
+                                .only(Deployment.class)
+                                .getSpec()
+                                .getTemplate()
+                                .getSpec())
+                        .build())
+                .create();
+    }
+
     @Test
     void installYamlIsNotDeletedWhileAVirtualIpNeedsTheOperator() throws IOException {
         // A namespace of its own: without controllers, a deleted one stays for ever.
@@ -253,6 +297,9 @@ class InstallationIT {
                 .set("pools.lan.addresses[0]", "192.0.2.100-192.0.2.120")
                 .call();
         assertThat(kubectl("get vippool lan -o jsonpath={.spec.addresses[0]}")).isEqualTo("192.0.2.100-192.0.2.120");
+        kubectl("create clusterrolebinding gone-reader --clusterrole=gone-quorum-vip-reader --user=reader");
+        awaitExitCode(0, "", "--as=reader get vip,vippool");
+        awaitExitCode(1, "", "--as=reader delete vippool lan --dry-run=server");
 
         Helm.uninstall("gone").withNamespace("helm").withKubeConfig(kubeconfig).call();
 

@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,9 @@ class LargeClusterIT extends KubernetesFixture {
             .map(name -> new ContainerImage(List.of(name + "@sha256:" + "0".repeat(64), name + ":v1"), 1L << 27))
             .toList();
 
+    /** Kubernetes supports 150,000 Pods and 10,000 Services. */
+    private static final int PODS_PER_SERVICE = 15;
+
     @Override
     int nodeCount() {
         return 1;
@@ -55,6 +60,7 @@ class LargeClusterIT extends KubernetesFixture {
         operator.terminate();
         create(nodes, LargeClusterIT::otherNode);
         create(services, LargeClusterIT::otherService);
+        create(services, number -> endpoints(number, nodes));
         // Both the agent's Node and this Service are listed last.
         String name = "zebra";
         kubernetes.kubectl().run("label", "node", "n1", name + "=true");
@@ -102,7 +108,7 @@ class LargeClusterIT extends KubernetesFixture {
         assertThat(IntStream.range(0, count)
                         .mapToObj(object)
                         .gather(Gatherers.mapConcurrent(
-                                4, each -> kubernetes.client().resource(each).create()))
+                                16, each -> kubernetes.client().resource(each).create()))
                         .count())
                 .isEqualTo(count);
     }
@@ -123,6 +129,24 @@ class LargeClusterIT extends KubernetesFixture {
                 .addNewAddress(name, "Hostname")
                 .withImages(IMAGES)
                 .endStatus()
+                .build();
+    }
+
+    private static HasMetadata endpoints(int service, int nodes) {
+        return new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("other-" + service)
+                .addToLabels("kubernetes.io/service-name", "other-" + service)
+                .endMetadata()
+                .withAddressType("IPv4")
+                .withEndpoints(IntStream.range(0, PODS_PER_SERVICE)
+                        .map(pod -> (service * PODS_PER_SERVICE + pod) % nodes)
+                        .mapToObj(node -> new EndpointBuilder()
+                                .withAddresses("10.%d.%d.9".formatted(128 + node / 250, node % 250))
+                                .withNodeName("machine-" + node)
+                                .build())
+                        .toList())
                 .build();
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.app.HttpApplication;
+import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -135,6 +137,10 @@ class ServiceTeamsIT extends ServiceFixture {
         serviceIn("default", "web", "quorumvip.io/allow-shared-ip: late", 80);
         awaitIngress("web", "10.77.0.90");
         awaitEvent("web", "AddressShared", "bound by");
+        kubectl("annotate service dns quorumvip.io/addresses=10.77.0.90");
+        kubectl("annotate service web quorumvip.io/addresses=198.51.100.1");
+        awaitEvent("web", "AddressOutsidePools", "keeps 10.77.0.90 for now");
+        assertThat(ingress("web")).extracting(LoadBalancerIngress::getIp).containsExactly("10.77.0.90");
 
         serviceIn("default", "smtp", "kube-vip.io/loadbalancerIPs: 10.77.0.91", 25);
         awaitIngress("smtp", "10.77.0.91");
@@ -188,6 +194,56 @@ class ServiceTeamsIT extends ServiceFixture {
         awaitEvent("shop", "EditReverted", vip);
         awaitEvent("typo", "UnknownLoadBalancerClass", "quorum-vip.io/vip");
         kubectl("delete service shop typo --timeout=30s");
+    }
+
+    @Test
+    void anEventWhoseNoteIsShortenedArrives() {
+        service("long", "quorumvip.io/pool: \"" + "\\u00e9".repeat(1_000) + "\"", OURS);
+
+        awaitEvent("long", "NoSuchPool", "\u00e9\u2026");
+        delete("long");
+    }
+
+    /** kube-proxy answers only in the Service's family. */
+    @Test
+    void aLocalServiceOfTheNodesOtherFamilyIsServed() throws Exception {
+        String address = "fd00:77::60";
+        int port = 31_998;
+        pool("six", "addresses: ['" + address + "/128']");
+        try (HttpApplication proxy = HttpApplication.start(node(2).namespace(), node(2).address6(), port)) {
+            proxy.answers(Manner.status(200));
+            service("six", OURS + ", ipFamilies: [IPv6], externalTrafficPolicy: Local, healthCheckNodePort: " + port);
+
+            awaitIngress("six", address);
+            assertThat(hasAddress(node(2), address)).isTrue();
+        }
+        delete("six");
+        kubectl("delete vippool six");
+    }
+
+    /** kube-proxy listens on loopback on k3s, and on all addresses with kubeadm. */
+    @Test
+    void theManualsCheckOfKubeProxyWorksOnK3sAndWithKubeadm() throws Exception {
+        String address = "10.77.0.93";
+        List<String> recipe =
+                Files.readAllLines(Launcher.path().resolveSibling("../docs/kubernetes/LOAD-BALANCER.md")).stream()
+                        .filter(line -> line.contains("healthChecks: [{name: kube-proxy"))
+                        .toList();
+        assertThat(recipe).hasSize(1);
+        pool("checked", "addresses: [" + address + "/32], priority: 1, template: {" + recipe.getFirst() + "}");
+        try (HttpApplication k3s = HttpApplication.start(node(2).namespace(), "127.0.0.1", 10_256);
+                HttpApplication kubeadm = HttpApplication.start(node(3).namespace(), "0.0.0.0", 10_256)) {
+            k3s.answers(Manner.status(200));
+            kubeadm.answers(Manner.status(503));
+            service("checked", OURS);
+            awaitTrue("the node of k3s has it", () -> hasAddress(node(2), address));
+
+            kubeadm.answers(Manner.status(200));
+            k3s.refuse();
+            awaitTrue("the node of kubeadm has it", () -> hasAddress(node(3), address));
+        }
+        delete("checked");
+        kubectl("delete vippool checked");
     }
 
     private void networkUnavailable(Node node, String status) {

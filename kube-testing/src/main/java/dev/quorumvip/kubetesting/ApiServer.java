@@ -97,6 +97,13 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
+    /** Starts a kube-scheduler, which runs until it is closed. */
+    public AutoCloseable startScheduler() {
+        return launch(
+                "kube-scheduler",
+                List.of("--kubeconfig=" + adminKubeconfig(), "--leader-elect=false", "--secure-port=0"));
+    }
+
     /** Where it serves, such as {@code https://127.0.0.1:21234}. */
     public String url() {
         return "https://" + (options.address().contains(":") ? "[" + options.address() + "]" : options.address()) + ":"
@@ -221,7 +228,7 @@ public final class ApiServer implements AutoCloseable {
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + data.resolve("service-account.key"),
                 "--service-account-signing-key-file=" + data.resolve("service-account.key"),
-                "--service-cluster-ip-range=10.96.0.0/16",
+                "--service-cluster-ip-range=10.96.0.0/16,fd00:96::/112",
                 "--endpoint-reconciler-type=none",
                 "--allow-privileged=true",
                 // Nobody makes the service account that it would ask of each pod.

@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Completes the pools so that Services can keep the addresses that they show, and finds those that still cannot. */
 final class Migration {
     /** @param obstacle what to change so that the Service keeps its addresses; empty if it keeps them */
     record Verdict(Service service, Optional<String> obstacle) {}
+
+    private static final Pattern VALID_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    /** Leaves room for a number. */
+    private static final int LONGEST_STEM = 58;
 
     private final List<PoolDraft> pools;
     private final List<String> notes;
@@ -31,6 +37,7 @@ final class Migration {
         pools = new ArrayList<>(conversion.pools());
         notes = new ArrayList<>(conversion.notes());
         services = inventory.services();
+        pools.stream().filter(pool -> !VALID_NAME.matcher(pool.name).matches()).forEach(this::rename);
         for (Resource node : inventory.ofKind("Node")) {
             nodeAddresses.addAll(
                     Address.allValid(node.json().at("/status/addresses").findValuesAsText("address")));
@@ -158,7 +165,17 @@ final class Migration {
         return AddressRange.isServable(ip) ? Optional.empty() : Optional.of(ip + " is not a valid host address");
     }
 
-    private String unusedName(String wanted) {
+    private void rename(PoolDraft pool) {
+        String former = pool.name;
+        pool.name = unusedName(former);
+        notes.add("pool " + former + ": it is named " + pool.name
+                + ", because a name has no dots and at most 63 characters");
+    }
+
+    private String unusedName(String given) {
+        String wanted = given.substring(0, Math.min(given.length(), LONGEST_STEM))
+                .replace('.', '-')
+                .replaceFirst("-+$", "");
         List<String> taken = pools.stream().map(pool -> pool.name).toList();
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? wanted : wanted + "-" + number)

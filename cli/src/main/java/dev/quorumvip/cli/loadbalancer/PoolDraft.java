@@ -14,9 +14,9 @@ final class PoolDraft {
     /** The longest list of addresses or namespaces that the resource accepts. */
     static final int MOST_ENTRIES = 64;
 
-    final String name;
     final List<String> addresses;
     final Map<String, Object> template = new LinkedHashMap<>();
+    String name;
     boolean autoAssign = true;
     List<String> serviceNamespaces = List.of();
     Map<String, String> namespaceSelector = Map.of();

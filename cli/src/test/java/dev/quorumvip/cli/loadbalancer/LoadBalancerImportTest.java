@@ -95,6 +95,19 @@ class LoadBalancerImportTest {
     }
 
     @Test
+    void renamesAPoolWhoseNameWouldBeRefused() throws IOException {
+        Execution run = run(
+                "metallb",
+                ANNOUNCED
+                        + pool("a.b", "addresses: [192.0.2.0/28]")
+                        + pool("a-b", "addresses: [192.0.2.16/28]")
+                        + service("n".repeat(63), "web", "192.0.2.99", "", ""));
+
+        assertThat(specs(run)).containsOnlyKeys("a-b-2", "a-b", "kept-" + "n".repeat(53));
+        assertThat(run.err()).contains("pool a.b: it is named a-b-2");
+    }
+
+    @Test
     void reversesTheOrderOfPriorities() throws IOException {
         Execution run = run(
                 "metallb",

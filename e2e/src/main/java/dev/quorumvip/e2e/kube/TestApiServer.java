@@ -138,6 +138,7 @@ public final class TestApiServer implements AutoCloseable {
                         client.leases().inNamespace(NAMESPACE).list().getItems())
                 .flatMap(List::stream)
                 .forEach(this::delete);
+        client.discovery().v1().endpointSlices().inNamespace("default").delete();
         List.of("default", NAMESPACE)
                 .forEach(name -> client.v1().events().inNamespace(name).delete());
     }

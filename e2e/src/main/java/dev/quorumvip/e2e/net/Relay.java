@@ -83,6 +83,8 @@ public final class Relay implements AutoCloseable {
 
     private void pass(Socket from, Socket to) {
         try {
+            // Otherwise each request waits 40 ms for a delayed acknowledgement.
+            to.setTcpNoDelay(true);
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[16_384];

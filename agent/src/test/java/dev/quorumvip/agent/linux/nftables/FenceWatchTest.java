@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which addresses the kernel fences. What that does to packets is tested end to end. */
 class FenceWatchTest {
@@ -121,6 +123,25 @@ class FenceWatchTest {
             assertThat(worker.submit(round).get()).isEmpty();
             assertThat(net.inNear(connections)).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kube-proxy, tcp dport 80, 5m", "kube-proxy, ip daddr 192.0.2.10, 7d", "other, tcp dport 80, 7d"})
+    void aCleanStopMakesWayForKubeProxyUnlessARuleNamesAVip(String table, String match, String lasts) throws Exception {
+        String nft = "netns exec " + net.near() + " nft ";
+        net.ipNear(nft + "add table ip t; add chain ip t c { type nat hook prerouting priority 0; };"
+                + " add rule ip t c " + match + " dnat to 10.244.0.2");
+        net.ipNear(nft + "add table ip " + table + " { chain api { }; map service-ips {"
+                + " type ipv4_addr . inet_proto . inet_service : verdict;"
+                + " elements = { 10.96.0.1 . tcp . 443 : goto api }; }; }");
+        fence.cover(new Coverage(Set.of(WEB), Set.of()));
+        awaitFenced(Set.of(WEB));
+
+        fence.close();
+
+        assertThat(tables.fencedVips()).containsExactly(WEB);
+        assertThat(net.ipNear(nft + "list set ip " + TABLE + " " + FenceTable.FENCING))
+                .contains("timeout " + lasts);
     }
 
     @Test

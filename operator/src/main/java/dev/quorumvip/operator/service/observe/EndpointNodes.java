@@ -5,7 +5,6 @@ import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
@@ -87,13 +86,27 @@ public final class EndpointNodes {
 
     /** As for kube-proxy, an endpoint is ready unless its conditions say otherwise. */
     private static Set<String> nodes(EndpointSlice slice) {
+        if (slice instanceof Reduced reduced) {
+            return reduced.nodes;
+        }
         return Stream.ofNullable(slice.getEndpoints())
                 .flatMap(List::stream)
                 .filter(endpoint -> endpoint.getConditions() == null
                         || !Boolean.FALSE.equals(endpoint.getConditions().getReady()))
                 .map(Endpoint::getNodeName)
                 .filter(Objects::nonNull)
-                .collect(Collectors.toSet());
+                .map(String::intern)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** An {@link Endpoint} takes 200 bytes even if it is empty, and a cluster may have 150,000 Pods. */
+    @SuppressWarnings("serial") // it is never serialized
+    private static final class Reduced extends EndpointSlice {
+        private final Set<String> nodes;
+
+        Reduced(Set<String> nodes) {
+            this.nodes = nodes;
+        }
     }
 
     private static final class NodesOnly extends BasicItemStore<EndpointSlice> {
@@ -103,17 +116,13 @@ public final class EndpointNodes {
 
         @Override
         public EndpointSlice put(String key, EndpointSlice slice) {
-            EndpointSlice reduced = new EndpointSlice();
+            EndpointSlice reduced = new Reduced(nodes(slice));
             reduced.setMetadata(new ObjectMetaBuilder()
                     .withNamespace(slice.getMetadata().getNamespace())
                     .withName(slice.getMetadata().getName())
                     .withResourceVersion(slice.getMetadata().getResourceVersion())
                     .addToLabels(SERVICE_NAME, service(slice).name())
                     .build());
-            reduced.setEndpoints(nodes(slice).stream()
-                    .map(node ->
-                            new EndpointBuilder().withNodeName(node.intern()).build())
-                    .toList());
             return super.put(key, reduced);
         }
     }

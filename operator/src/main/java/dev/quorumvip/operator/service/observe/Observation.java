@@ -15,6 +15,7 @@ import java.util.Set;
  *
  * @param services those that are ours, or were
  * @param foreign the addresses in the status of all other Services
+ * @param externalIps the {@code spec.externalIPs} of all Services
  * @param departing the Services that leave a shared address because they request another
  */
 public record Observation(
@@ -22,6 +23,7 @@ public record Observation(
         Map<String, ObservedPool> pools,
         Map<String, ObservedVip> vips,
         Map<Address, ServiceKey> foreign,
+        Set<Address> externalIps,
         Set<ServiceKey> departing) {
 
     /** Reads the objects, and decides which VirtualIP each Service uses. */
@@ -39,7 +41,8 @@ public record Observation(
                         policy.isWanted(service),
                         groups.isRecorded(key),
                         tenant(key.namespace(), snapshot, all))));
-        return new Observation(groups.assign(services), pools, vips, snapshot.foreign(), groups.departing());
+        return new Observation(
+                groups.assign(services), pools, vips, snapshot.foreign(), snapshot.externalIps(), groups.departing());
     }
 
     /** The same, as if these Services requested the addresses that they show. */
@@ -48,7 +51,7 @@ public record Observation(
         List<ObservedService> regrouped = groups.assign(services.stream()
                 .map(service -> staying.contains(service.key()) ? service.requestingShown() : service)
                 .toList());
-        return new Observation(regrouped, pools, vips, foreign, groups.departing());
+        return new Observation(regrouped, pools, vips, foreign, externalIps, groups.departing());
     }
 
     private static Tenant tenant(String name, ServiceSnapshot snapshot, List<Pool> pools) {

@@ -96,6 +96,10 @@ public final class ResourceReader {
                 : OptionalInt.empty();
     }
 
+    static List<String> externalIps(Service service) {
+        return service.getSpec() == null ? List.of() : service.getSpec().getExternalIPs();
+    }
+
     public static List<String> ingress(Service service) {
         return Stream.ofNullable(service.getStatus())
                 .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))

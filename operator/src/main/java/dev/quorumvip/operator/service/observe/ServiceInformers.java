@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpecBuilder;
 import io.fabric8.kubernetes.api.model.ServiceStatusBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -84,8 +85,8 @@ public final class ServiceInformers implements AutoCloseable {
                 (before, now) -> policy.isOurs(before)
                         || policy.isOurs(now)
                         || policy.isUnserved(now)
-                        || !ResourceReader.ingress(before).isEmpty()
-                        || !ResourceReader.ingress(now).isEmpty());
+                        || showsAddresses(before)
+                        || showsAddresses(now));
         namespaces = informer(
                 client.namespaces()
                         .withLimit(Paging.SIZE)
@@ -96,6 +97,11 @@ public final class ServiceInformers implements AutoCloseable {
                                 client.getKubernetesSerialization(),
                                 "metadata.labels")),
                 (before, now) -> true);
+    }
+
+    private static boolean showsAddresses(Service service) {
+        return !ResourceReader.ingress(service).isEmpty()
+                || !ResourceReader.externalIps(service).isEmpty();
     }
 
     private Stream<SharedIndexInformer<?>> all() {
@@ -277,6 +283,11 @@ public final class ServiceInformers implements AutoCloseable {
             if (!ResourceReader.ingress(service).isEmpty()) {
                 remainder.setStatus(new ServiceStatusBuilder()
                         .withLoadBalancer(service.getStatus().getLoadBalancer())
+                        .build());
+            }
+            if (!ResourceReader.externalIps(service).isEmpty()) {
+                remainder.setSpec(new ServiceSpecBuilder()
+                        .withExternalIPs(ResourceReader.externalIps(service))
                         .build());
             }
             return remainder;

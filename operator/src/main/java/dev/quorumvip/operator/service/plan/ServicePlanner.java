@@ -146,7 +146,11 @@ public final class ServicePlanner {
                 planner.claims()
                         .map(claim -> claim.without(planner.strangers.keySet()))
                         .toList(),
-                new Reservations(planner.withoutOwner(), planner.shown.owners(), guard.nodes()::allSubnets),
+                new Reservations(
+                        planner.withoutOwner(),
+                        planner.shown.owners(),
+                        observed.externalIps(),
+                        guard.nodes()::allSubnets),
                 planner.working,
                 history,
                 planner.sharing.speakers().stream()

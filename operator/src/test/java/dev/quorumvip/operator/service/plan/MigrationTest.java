@@ -36,6 +36,19 @@ class MigrationTest extends ServiceScenario {
     }
 
     @Test
+    void anExternalIpOfAnotherServiceIsGivenOnlyOnRequest() {
+        pool("lan", "addresses: [192.0.2.240/29]");
+        ServiceSpec other = service("a/external", 80, "").getSpec();
+        other.setType("ClusterIP");
+        other.setLoadBalancerClass(null);
+        other.setExternalIPs(List.of("192.0.2.241", "192.0.2.242"));
+        service("a/new", 80, "");
+        service("a/requesting", 53, "quorumvip.io/addresses: 192.0.2.242");
+
+        assertThat(settle()).containsExactly("", "192.0.2.243", "192.0.2.242");
+    }
+
+    @Test
     void kubeVipsSecondFamilyIsKeptBesideTheFirstInTheSpec() {
         pool("lan", "addresses: [192.0.2.0/24, '2001:db8::/120']");
         ServiceSpec spec = service("a/dual", 80, "kube-vip.io/loadbalancerIPs: '192.0.2.7,2001:db8::7'")

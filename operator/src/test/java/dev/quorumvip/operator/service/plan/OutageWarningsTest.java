@@ -45,8 +45,8 @@ class OutageWarningsTest {
 
     private List<String> eventsAfter(Duration time) {
         nanos += time.toNanos();
-        ServiceSnapshot sight =
-                new ServiceSnapshot(Map.of(WEB, service), Map.of(), Map.of(WEB.vip(), vip), Map.of(), Map.of());
+        ServiceSnapshot sight = new ServiceSnapshot(
+                Map.of(WEB, service), Map.of(), Map.of(WEB.vip(), vip), Map.of(), Map.of(), Set.of());
         ServicePlanner.Plan plan = warnings.amend(
                 new ServicePlanner.Plan(Map.of(), Map.of(), AddressHistory.NONE, List.of()),
                 Observation.of(sight, new ServicePolicy(false, false, false)).services(),

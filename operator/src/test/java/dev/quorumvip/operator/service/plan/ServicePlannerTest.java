@@ -92,7 +92,8 @@ class ServicePlannerTest {
                         .collect(Collectors.toMap(pool -> pool.getMetadata().getName(), pool -> pool)),
                 vips.stream().collect(Collectors.toMap(vip -> vip.getMetadata().getName(), vip -> vip)),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                Set.of());
         return ServicePlanner.plan(
                         Observation.of(sight, policy),
                         surroundings,

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -73,7 +74,7 @@ class PlanRunnerTest {
 
         runner.run(
                 new ServicePlanner.Plan(steps, Map.of(), AddressHistory.NONE, List.of()),
-                new ServiceSnapshot(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
+                new ServiceSnapshot(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of()));
 
         assertThat(progress).hasValue(MANY);
     }
@@ -125,7 +126,7 @@ class PlanRunnerTest {
         int before = server.getRequestCount();
         runner.run(
                 new ServicePlanner.Plan(Map.of(key, List.of(step)), Map.of(), AddressHistory.NONE, List.of()),
-                new ServiceSnapshot(Map.of(key, known), Map.of(), Map.of(), Map.of(), Map.of()));
+                new ServiceSnapshot(Map.of(key, known), Map.of(), Map.of(), Map.of(), Map.of(), Set.of()));
         return server.getRequestCount() - before;
     }
 
