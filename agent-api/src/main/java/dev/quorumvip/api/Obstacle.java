@@ -12,7 +12,8 @@ public enum Obstacle {
     NOT_READY(
             Effect.EXCLUDES,
             "cannot take virtual IPs (possible causes: witness role, shutdown, slow network, no usable interface)"),
-    OLDER_RELEASE(Effect.EXCLUDES, "has a release that is too old for the cluster"),
+    /** Also if the member has not answered the question. */
+    OLDER_RELEASE(Effect.EXCLUDES, "has not reported a release that is new enough for the cluster"),
     UNREPORTED(Effect.DELAYS, "has not reported on the virtual IP yet"),
     UNCHECKED(Effect.DELAYS, "has no health check result yet"),
     UNHEALTHY(Effect.EXCLUDES, "fails a health check"),

@@ -17,9 +17,11 @@ import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +44,19 @@ public final class Stopwatch {
     /** Longer durations in a holder's report are taken for errors. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
+    /** The holder gives up for these reasons only after retries or timeouts, and does not say when they began. */
+    private static final Set<TransitionReason> NOTICED_LATE =
+            Set.of(TransitionReason.BIND_FAILED, TransitionReason.ADVERTISE_FAILED, TransitionReason.ADDRESS_CONFLICT);
+
     private final NodeId self;
     private final SignsOfLife signs;
     private final Map<SessionId, Cause> lapses = new HashMap<>();
     private final Map<String, Cause> causes = new HashMap<>();
     private final Map<GrantNumber, Move> moves = new HashMap<>();
+
+    /** The VIPs whose last holder never reported that it had bound them, so their outage may be older than its cause. */
+    private final Set<String> neverBound = new HashSet<>();
+
     private ClusterState former = ClusterState.unfounded();
 
     Stopwatch(NodeId self, SignsOfLife signs) {
@@ -102,7 +112,7 @@ public final class Stopwatch {
     /** How long clients had been without service when the cause of this move was detected; empty if that is not known. */
     public Optional<Long> detectionMillis(GrantNumber grant) {
         Move move = moves.get(grant);
-        Long downAt = move == null ? null : move.cause.downAt;
+        Long downAt = move == null || !move.startIsKnown ? null : move.cause.downAt;
         return move == null || downAt == null ? Optional.empty() : Optional.of(Math.max(0, -move.millis(downAt)));
     }
 
@@ -125,7 +135,10 @@ public final class Stopwatch {
             return;
         }
         for (Changed vip : changes) {
-            vip.after().ifPresentOrElse(is -> observe(vip.before(), is, leading, now), () -> causes.remove(vip.name()));
+            vip.after().ifPresentOrElse(is -> observe(vip.before(), is, leading, now), () -> {
+                causes.remove(vip.name());
+                neverBound.remove(vip.name());
+            });
         }
         former = state;
         moves.entrySet().removeIf(e -> isOver(e.getKey(), e.getValue().vip));
@@ -142,10 +155,22 @@ public final class Stopwatch {
                     vip -> held.map(Assignment::session)
                             .map(lapses::get)
                             .orElseGet(() -> causeInLog(is, held, leading, now)));
+            if (held.map(Assignment::grant)
+                    .map(moves::get)
+                    .filter(move -> !move.bound)
+                    .isPresent()) {
+                neverBound.add(is.name());
+            }
             if (moved) {
                 causes.remove(is.name());
+                boolean wasServed = !neverBound.remove(is.name());
                 if (leading) {
                     Move move = new Move(is.name(), holds.get().session(), cause, now);
+                    move.startIsKnown = wasServed
+                            && is.lastTransition()
+                                    .map(Transition::reason)
+                                    .filter(NOTICED_LATE::contains)
+                                    .isEmpty();
                     moves.put(holds.get().grant(), move);
                     if (move.to.node().equals(self)) {
                         move.toldAt = now;
@@ -198,6 +223,7 @@ public final class Stopwatch {
         if (move == null || !move.to.equals(holder)) {
             return Optional.empty();
         }
+        move.bound = true;
         Long toldAt = move.toldAt;
         if (toldAt == null || timing.bound().compareTo(LONGEST) > 0) {
             return Optional.empty();
@@ -256,6 +282,8 @@ public final class Stopwatch {
         private final @Nullable Long closedAt;
         private final long committedAt;
         private @Nullable Long toldAt;
+        private boolean startIsKnown;
+        private boolean bound;
 
         /** The steps of the cause are copied, because later ones do not belong to this move. */
         Move(String vip, SessionId to, Cause cause, long committedAt) {

@@ -25,6 +25,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 1 leads; nodes 2 and 3 have sessions, and the VIP web is node 2's. Times are milliseconds here. */
 class StopwatchTest {
@@ -240,6 +243,29 @@ class StopwatchTest {
     void theStartOfAnOutageIsUnknownIfOnlyTheLogSaysThatTheSessionEnded() {
         failOverTo(THREE, 30_000);
         assertThat(watch.detectionMillis(grant())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BIND_FAILED", "ADVERTISE_FAILED", "ADDRESS_CONFLICT"})
+    void theStartOfAnOutageIsUnknownIfTheHolderTriedForAWhile(TransitionReason reason) {
+        revokeAndHandOver(reason, 30_000);
+        assertThat(watch.detectionMillis(grant())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOutageDoesNotBeginAnewWithAHolderThatNeverBound(boolean bound) {
+        revokeAndHandOver(TransitionReason.MOVED, 5_000);
+        if (bound) {
+            var unused = took(THREE, 1, 2);
+        }
+        apply(new Command.Revoke("web", grant(), TransitionReason.DRAINED));
+        watch.observe(state, true, at(35_000));
+        apply(release(THREE));
+        apply(assign(TWO, TransitionReason.DRAINED));
+        watch.observe(state, true, at(35_010));
+
+        assertThat(watch.detectionMillis(grant()).isPresent()).isEqualTo(bound);
     }
 
     @Test

@@ -39,7 +39,7 @@ public final class ObstacleText {
 
         return switch (obstacle) {
             case LEAVING -> "add a member that can hold the virtual IP";
-            case OLDER_RELEASE -> "upgrade " + nodes;
+            case OLDER_RELEASE -> "if this persists, upgrade " + nodes + ", or open the cluster's UDP port there";
             case UNREPORTED, BACKING_OFF -> "if this persists, read the agent's log on " + nodes;
             case ISOLATED -> "check the switch, and the switch port of " + nodes;
             case REACH_UNKNOWN ->
