@@ -15,5 +15,14 @@ public enum Severity {
     @JsonEnumDefaultValue
     WARNING,
     /** Clients of a virtual IP are not served, or that cannot be confirmed. */
-    CRITICAL
+    CRITICAL;
+
+    /** The exit status of a monitoring plugin with this result. */
+    public int checkStatus() {
+        return switch (this) {
+            case OK, INFO -> 0;
+            case WARNING -> 1;
+            case CRITICAL -> 2;
+        };
+    }
 }

@@ -436,6 +436,8 @@ class ArchitectureTest {
         assertThat(Sentences.readers(modules))
                 .isSubsetOf(
                         "AgentText",
+                        // It searches any text for credentials.
+                        "Secrets",
                         // They reword an error for display, and decide nothing.
                         "InstanceReader",
                         "VipAddressSyntax",

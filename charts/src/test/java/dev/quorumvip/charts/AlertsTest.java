@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
         matches = ".+",
         disabledReason = "needs promtool: export PROMTOOL=$(bin/lib/promtool-asset)")
 class AlertsTest {
+    private static final Path PLAIN = Path.of("quorum-vip/prometheus/alerts.yaml");
+
     private static final String ONE = "1x70";
     private static final String ZERO = "0x70";
     private static final String GONE = "_x70";
@@ -39,6 +41,9 @@ class AlertsTest {
     private static final String IN_A_YEAR = "31536000x70";
 
     private static final String UP_A = "up{job='quorum-vip/quorum-vip-agent',node='a'}";
+    private static final String UP_ON_MACHINE = "up{job='quorumvip',instance='a:9900'}";
+    private static final String VERDICT = "quorumvip_verdict{node='a'}";
+    private static final String VERDICT_B = "quorumvip_verdict{node='b'}";
     private static final String QUORUM_A = "quorumvip_quorum{node='a'}";
     private static final String QUORUM_B = "quorumvip_quorum{node='b'}";
     private static final String TOLERANCE = "quorumvip_failure_tolerance{node='a'}";
@@ -60,6 +65,9 @@ class AlertsTest {
 
     private static final Map<String, String> HEALTHY = Map.ofEntries(
             Map.entry(UP_A, ONE),
+            Map.entry(UP_ON_MACHINE, ONE),
+            Map.entry(VERDICT, "0x66 1 2 0 0"),
+            Map.entry(VERDICT_B, "NaN ".repeat(71).strip()),
             Map.entry(QUORUM_A, ONE),
             Map.entry(QUORUM_B, ONE),
             Map.entry(TOLERANCE, ONE),
@@ -89,7 +97,9 @@ class AlertsTest {
 
     static Stream<Arguments> faults() {
         return Stream.of(
-                arguments("AgentDown", Map.of(UP_A, ZERO)),
+                arguments("AgentDown", Map.of(UP_A, ZERO, UP_ON_MACHINE, ZERO)),
+                arguments("VerdictWarning", Map.of(VERDICT, ONE)),
+                arguments("VerdictCritical", Map.of(VERDICT, "2x70", VERDICT_B, ONE)),
                 arguments("AllAgentsDown", Map.of(QUORUM_A, GONE, QUORUM_B, GONE)),
                 arguments("NoQuorum", Map.of(QUORUM_A, ZERO, QUORUM_B, ZERO)),
                 arguments("SurvivesNoFailure", Map.of(TOLERANCE, ZERO)),
@@ -116,6 +126,22 @@ class AlertsTest {
         assertFiring(List.of("QuorumVip" + alert), series);
     }
 
+    /** The file of the packages has all alerts but the operator's. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("faults")
+    void thePlainFileFiresTheSameForAnAgent(String alert, Map<String, String> series) throws Exception {
+        boolean ofOperator = series.keySet().stream().allMatch(name -> name.startsWith("quorumvip_operator_"));
+        assertFiringWith(Files.readString(PLAIN), ofOperator ? List.of() : List.of("QuorumVip" + alert), series);
+    }
+
+    @Test
+    void clustersWithTheSameVipNameAreKeptApart() throws Exception {
+        assertFiringWith(
+                Files.readString(PLAIN),
+                List.of("QuorumVipNoQuorum"),
+                Map.of("quorumvip_vip_holder{cluster='x',vip='web'}", ONE, "quorumvip_quorum{cluster='y'}", ZERO));
+    }
+
     @Test
     void eachAlertHasAFault() {
         assertThat(Pattern.compile("alert: \"?QuorumVip(\\w+)").matcher(rules()).results())
@@ -139,6 +165,11 @@ class AlertsTest {
     /** Asserts which alerts fire after 70 minutes, if these series differ from those of a healthy cluster. */
     private void assertFiring(List<String> alerts, Map<String, String> differing, String... values)
             throws IOException, InterruptedException {
+        assertFiringWith(rules(values), alerts, differing);
+    }
+
+    private void assertFiringWith(String rules, List<String> alerts, Map<String, String> differing)
+            throws IOException, InterruptedException {
         Map<String, String> series = new HashMap<>(HEALTHY);
         series.putAll(differing);
         String input = series.entrySet().stream()
@@ -147,7 +178,7 @@ class AlertsTest {
         String expected = alerts.stream()
                 .map("{labels: \"{alertname='%s'}\", value: 1}"::formatted)
                 .collect(Collectors.joining(", "));
-        Files.writeString(directory.resolve("rules.yaml"), rules(values));
+        Files.writeString(directory.resolve("rules.yaml"), rules);
         Files.writeString(directory.resolve("test.yaml"), """
                 rule_files: [rules.yaml]
                 tests:

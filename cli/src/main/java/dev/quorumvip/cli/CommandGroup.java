@@ -9,6 +9,7 @@ import dev.quorumvip.cli.members.FinishUpgradeCommand;
 import dev.quorumvip.cli.members.MembersCommand;
 import dev.quorumvip.cli.members.NodeCommand;
 import dev.quorumvip.cli.recover.RecoverCommand;
+import dev.quorumvip.cli.report.BugReportCommand;
 import dev.quorumvip.cli.setup.ClearCommand;
 import dev.quorumvip.cli.setup.InitCommand;
 import dev.quorumvip.cli.setup.JoinCommand;
@@ -58,6 +59,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             new CommandGroup(
                     "Tools",
                     List.of(
+                            BugReportCommand.class,
                             ImportCommand.class,
                             ManifestCommand.class,
                             CompletionCommand.class,

@@ -94,6 +94,11 @@ public final class NewestDefinitions {
                         read(member).flatMap(definitions -> FormerVips.save(directory, member.id(), definitions)));
     }
 
+    /** The newest definitions in a data directory; empty if there are none. */
+    public static Optional<SavedDefinitions> in(Path directory) {
+        return StoredMember.in(directory).flatMap(NewestDefinitions::read);
+    }
+
     private static Optional<SavedDefinitions> read(StoredMember member) {
         return SavedDefinitions.newest(member.membership().clusterId(), member.id(), fromLog(member), fromCopy(member));
     }

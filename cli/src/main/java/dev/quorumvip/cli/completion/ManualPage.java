@@ -173,11 +173,15 @@ final class ManualPage {
         if (place.equals(CLIENT_OPTIONS)) {
             return "See " + CLIENT_OPTIONS + ".";
         }
-        if (shared.size() == options(command(place)).size()) {
-            return "Takes the options of " + place + ".";
+        List<String> names = shared.stream().map(OptionSpec::longestName).toList();
+        List<String> others = options(command(place)).stream()
+                .map(OptionSpec::longestName)
+                .filter(name -> !names.contains(name))
+                .toList();
+        if (others.size() < 2) {
+            return "Takes the options of " + place + (others.isEmpty() ? "." : ", except " + others.getFirst() + ".");
         }
-        return "See " + place + " for "
-                + shared.stream().map(OptionSpec::longestName).collect(Collectors.joining(", ")) + ".";
+        return "See " + place + " for " + String.join(", ", names) + ".";
     }
 
     private CommandSpec command(String path) {

@@ -3,17 +3,13 @@ package dev.quorumvip.cli.doctor;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
-import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.cli.manifest.StaticPodFiles;
 import dev.quorumvip.cli.start.AgentOptions;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -76,19 +72,10 @@ public final class DoctorCommand implements Callable<Integer> {
     /** The static Pod's configuration, unless the user or the machine has another one. */
     private ConfigInspection configuration(PrintWriter out) {
         ConfigFlags given = AgentOptions.flags(spec);
-        ConfigInspection own = loader.inspect(given);
-        if (given.configFile().isPresent()
-                || !own.missing().contains(ConfigKey.BIND_CLUSTER)
-                || !own.peers().isEmpty()
-                || !Files.exists(podConfig)) {
-            return own;
+        Optional<ConfigFlags> ofPod = LocalAgent.ofStaticPod(loader, given, podConfig, podTls);
+        if (ofPod.isPresent()) {
+            out.println(new CheckOutcome(Level.OK, "installation", "a static Pod, configured by " + podConfig, ""));
         }
-        out.println(new CheckOutcome(Level.OK, "installation", "a static Pod, configured by " + podConfig, ""));
-        Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
-        values.put(ConfigKey.TLS_CERT_FILE, podTls.certificate().toString());
-        values.put(ConfigKey.TLS_KEY_FILE, podTls.key().toString());
-        values.put(ConfigKey.TLS_CA_FILE, podTls.authorities().toString());
-        values.putAll(given.values());
-        return loader.inspect(new ConfigFlags(values, Optional.of(podConfig.toString()), given.environmentFile()));
+        return loader.inspect(ofPod.orElse(given));
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorumvip.cli.doctor;
 
 import dev.quorumvip.agent.app.config.ConfigInspection;
-import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.status.PortReport;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
@@ -13,15 +12,8 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Verdict;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
-import dev.quorumvip.client.ClientTls;
-import dev.quorumvip.client.Endpoint;
-import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsFilesException;
-import dev.quorumvip.tls.TlsIdentity;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +27,6 @@ import java.util.Optional;
 record RunningAgent(Optional<NodeStatus> status, String whyNot) {
     private static final String PORTS = "cluster ports";
     private static final String NONE = "no agent is running on this machine";
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** @param seesLock whether this user can tell from the data directory if an agent runs */
     static RunningAgent ask(ConfigInspection config, boolean seesLock) {
@@ -45,7 +36,7 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
                     || (known && DataDirectory.holder(config.dataDir().get()).isEmpty())) {
                 return new RunningAgent(Optional.empty(), NONE);
             }
-            try (AgentClient agent = client(config.bindHttp().get(), config.tls())) {
+            try (AgentClient agent = LocalAgent.client(config.bindHttp().get(), config.tls())) {
                 return new RunningAgent(Optional.of(agent.get("/v1/status", NodeStatus.class)), "");
             }
         } catch (AgentCallException | StorageException | TlsFilesException | UnknownHostException e) {
@@ -79,20 +70,6 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
                 verdict.headline() + ". " + verdict.summary(),
                 ""));
         return lines;
-    }
-
-    private static AgentClient client(HostPort http, Optional<TlsFiles> tls)
-            throws TlsFilesException, UnknownHostException {
-        InetAddress bound = http.resolve().getAddress();
-        InetAddress ip = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
-        String hostPort = new HostPort(ip.getHostAddress(), http.port()).toString();
-        if (tls.isEmpty()) {
-            return new AgentClient(Endpoint.http(hostPort), PATIENCE, Optional.empty());
-        }
-        try (TlsIdentity identity =
-                TlsIdentity.open(tls.get(), Optional.empty(), InstantSource.system(), new TlsIdentity.Listener() {})) {
-            return new AgentClient(Endpoint.https(hostPort), PATIENCE, Optional.of(ClientTls.of(identity)));
-        }
     }
 
     /** Only running agents can test each other's cluster ports in both directions, by TCP and UDP. */

@@ -4,12 +4,14 @@ import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.cli.command.CommandFailedException;
 import dev.quorumvip.cli.command.OutputOption;
 import dev.quorumvip.cli.command.PrintingCommand;
 import dev.quorumvip.cli.connection.ApiPaths;
 import dev.quorumvip.cli.connection.ConnectionOptions;
 import dev.quorumvip.cli.connection.ResponseText;
+import dev.quorumvip.cli.connection.WaitOption;
 import dev.quorumvip.cli.manifest.StaticPodFiles;
 import dev.quorumvip.cli.service.AgentService;
 import dev.quorumvip.cli.service.WitnessCertificate;
@@ -107,6 +109,7 @@ public final class MembersCommand extends PrintingCommand {
                             names = {"-y", "--yes"},
                             description = "Do not ask for confirmation before removing a running member.")
                     boolean yes,
+            @Mixin WaitOption wait,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         AgentClient client = connection.client();
@@ -118,9 +121,18 @@ public final class MembersCommand extends PrintingCommand {
                                 + " is alive. For maintenance, use 'quorumvip node drain' instead. Remove the member permanently?")) {
             throw new CommandFailedException("nothing was changed");
         }
-        client.delete(ApiPaths.member(idOrName));
-        print("member " + idOrName + " is being removed. Run 'quorumvip members list' to check the progress");
-        new VoteWait(client, idOrName).afterRemoval().ifPresent(this::print);
+        VoteWait vote = new VoteWait(client, idOrName);
+        if (wait.isGiven()) {
+            Evacuation goal = Evacuation.of(Evacuation.Kind.REMOVAL, client, idOrName);
+            client.delete(ApiPaths.member(idOrName));
+            NodeStatus status = wait.await(client, "the removal of member " + idOrName, goal);
+            print("member " + idOrName + " is removed");
+            vote.warning(status).ifPresent(this::print);
+        } else {
+            client.delete(ApiPaths.member(idOrName));
+            print("member " + idOrName + " is being removed. Run 'quorumvip members list' to check the progress");
+            vote.afterRemoval().ifPresent(this::print);
+        }
     }
 
     /** As the agent sees it, which also finds the member that is to go. */

@@ -1,8 +1,10 @@
 package dev.quorumvip.cli.members;
 
+import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.cli.command.PrintingCommand;
 import dev.quorumvip.cli.connection.ApiPaths;
 import dev.quorumvip.cli.connection.ConnectionOptions;
+import dev.quorumvip.cli.connection.WaitOption;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import picocli.CommandLine.Command;
@@ -30,12 +32,23 @@ public final class NodeCommand extends PrintingCommand {
                             paramLabel = "ID|NAME",
                             description = "The node's ID or name, as shown by 'quorumvip members list'.")
                     String idOrName,
+            @Mixin WaitOption wait,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         AgentClient agent = connection.client();
-        agent.post(ApiPaths.member(idOrName) + "/drain");
-        print("node " + idOrName + " is being drained. Run 'quorumvip status' to check the progress");
-        new VoteWait(agent, idOrName).afterDrain().ifPresent(this::print);
+        VoteWait vote = new VoteWait(agent, idOrName);
+        String drain = ApiPaths.member(idOrName) + "/drain";
+        if (wait.isGiven()) {
+            Evacuation goal = Evacuation.of(Evacuation.Kind.DRAIN, agent, idOrName);
+            agent.post(drain);
+            NodeStatus status = wait.await(agent, "the drain of node " + idOrName, goal);
+            print("node " + idOrName + " is drained, and holds no virtual IP");
+            vote.drainWarning(status).ifPresent(this::print);
+        } else {
+            agent.post(drain);
+            print("node " + idOrName + " is being drained. Run 'quorumvip status' to check the progress");
+            vote.afterDrain().ifPresent(this::print);
+        }
     }
 
     @Command(name = "undrain", description = "Allow a node to hold virtual IPs again.")

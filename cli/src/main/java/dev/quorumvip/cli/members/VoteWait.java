@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 /** Waits until a member that was drained or removed can be switched off. Each wait returns a warning, if one is due. */
 record VoteWait(AgentClient agent, String idOrName) {
     Optional<String> afterDrain() throws AgentCallException {
-        NodeStatus status = await(now -> named(now).stream().anyMatch(MemberStatus::drained));
+        return drainWarning(await(now -> named(now).stream().anyMatch(MemberStatus::drained)));
+    }
+
+    Optional<String> drainWarning(NodeStatus status) {
         return dependence(status).or(() -> warning(status));
     }
 
@@ -58,7 +61,7 @@ record VoteWait(AgentClient agent, String idOrName) {
                 + " its machine off, because it gives up its vote only then");
     }
 
-    private Optional<String> warning(NodeStatus status) {
+    Optional<String> warning(NodeStatus status) {
         if (status.state() != MembershipState.MEMBER) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.node.ConfigReloader;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.cli.logging.LogSetup;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntBiFunction;
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ import org.slf4j.event.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code quorumvip start}: reads the configuration, sets up logging, and runs an agent in the foreground. */
@@ -49,6 +51,9 @@ public final class StartCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
+    @Option(names = "--validate", description = "Only check the configuration, and start no agent.")
+    private boolean validate;
+
     /** The command of this process, with {@code runner} to run the agent. */
     public StartCommand(ToIntBiFunction<AgentConfig, ConfigReloader.Source> runner) {
         this(runner, AgentConfigLoader.ofThisProcess());
@@ -73,6 +78,13 @@ public final class StartCommand implements Callable<Integer> {
             }
             ConfigReport.print(spec, e);
             return ExitCode.USAGE;
+        }
+        if (validate) {
+            PrintWriter out = spec.commandLine().getOut();
+            loaded.warnings().forEach(warning -> out.println("WARNING: " + warning));
+            out.println("the configuration is valid");
+            out.flush();
+            return ExitCode.OK;
         }
         LogSetup.apply(loaded.config().logFormat(), loaded.config().logLevel());
         ConfigReport.log(log, loaded.warnings());

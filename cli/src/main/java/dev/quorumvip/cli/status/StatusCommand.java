@@ -1,6 +1,7 @@
 package dev.quorumvip.cli.status;
 
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.cli.command.OutputOption;
 import dev.quorumvip.cli.command.PrintingCommand;
 import dev.quorumvip.cli.connection.ApiPaths;
@@ -28,11 +29,6 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends PrintingCommand {
     /** A person sees no more, and the agent has better to do. */
     private static final Duration OFTEN_ENOUGH = Duration.ofMillis(100);
-
-    /** The exit codes of monitoring plugins. */
-    private static final int WARNING = 1;
-
-    private static final int CRITICAL = 2;
 
     private final Screen screen;
     private final InstantSource wallClock;
@@ -104,14 +100,10 @@ public final class StatusCommand extends PrintingCommand {
         try {
             byte[] body = client.get(ApiPaths.STATUS);
             NodeStatus status = client.read(body, NodeStatus.class);
-            exitCode = switch (Objects.requireNonNull(status.verdict()).severity()) {
-                case OK, INFO -> 0;
-                case WARNING -> WARNING;
-                case CRITICAL -> CRITICAL;
-            };
+            exitCode = Objects.requireNonNull(status.verdict()).severity().checkStatus();
             print(output.json() ? new String(body, StandardCharsets.UTF_8) : text(status));
         } catch (AgentCallException e) {
-            exitCode = CRITICAL;
+            exitCode = Severity.CRITICAL.checkStatus();
             String line = "CRITICAL: " + FailureText.of(e);
             if (output.json()) {
                 printError(line);

@@ -17,6 +17,7 @@ import dev.quorumvip.cli.connection.ConnectionOptions;
 import dev.quorumvip.cli.connection.FailureText;
 import dev.quorumvip.cli.connection.Polling;
 import dev.quorumvip.cli.connection.ResponseText;
+import dev.quorumvip.cli.connection.WaitOption;
 import dev.quorumvip.cli.terminal.Editor;
 import dev.quorumvip.cli.terminal.Terminal;
 import dev.quorumvip.cli.text.TextTable;
@@ -317,10 +318,17 @@ public final class VipCommand extends PrintingCommand {
                             required = true,
                             description = "The target node's ID or name, as shown by 'quorumvip members list'.")
                     String to,
+            @Mixin WaitOption wait,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        connection.client().post(ApiPaths.vip(name) + "/move", new MoveRequest(to));
-        print("virtual IP " + name + " is moving to " + to + ". Run 'quorumvip status' to check the progress");
+        AgentClient client = connection.client();
+        client.post(ApiPaths.vip(name) + "/move", new MoveRequest(to));
+        if (!wait.isGiven()) {
+            print("virtual IP " + name + " is moving to " + to + ". Run 'quorumvip status' to check the progress");
+            return;
+        }
+        wait.await(client, "the move of virtual IP " + name + " to " + to, new Arrival(name, to));
+        print("virtual IP " + name + " is on " + to);
     }
 
     @Command(

@@ -39,7 +39,7 @@ class CompletionCommandTest {
                 .containsOnlyOnce("fB--initial-peers")
                 .containsOnlyOnce("fB--announcement-refresh")
                 .containsSubsequence(".SH EXAMPLES", ".SS \"quorumvip init", ".SS \"quorumvip doctor")
-                .contains("Takes the options of quorumvip start.");
+                .contains("Takes the options of quorumvip start, except");
     }
 
     @Test

@@ -53,6 +53,17 @@ class StartCommandTest {
     }
 
     @Test
+    void validatesWithoutStartingAnAgent() {
+        CommandLineRun valid = start("--validate", "--data-dir=/d", "--bind-cluster=192.0.2.1:8800", "--iface=eth0");
+        CommandLineRun invalid = start("--validate", "--data-dir=/d", "--bind-cluster=192.0.2.1:8800", "--iface=");
+
+        assertThat(valid.exitCode()).isZero();
+        assertThat(valid.out()).contains("is valid");
+        assertThat(invalid.exitCode()).isEqualTo(2);
+        assertThat(started).isEmpty();
+    }
+
+    @Test
     void takesTheShortOptionsOfDqliteVip() {
         CommandLineRun run = start(
                 "-d",

@@ -36,6 +36,9 @@ public record Program(List<String> command, Map<String, String> environment, Dur
     /** In {@code Cannot run program "/x" (in directory "/"): Exec failed, error: 2 (No such file or directory)}. */
     private static final Pattern CAUSE = Pattern.compile("error[:=] ?[0-9]+,? \\(?([^()]+)\\)?\\s*$");
 
+    private static final Pattern QUOTED_OUTPUT =
+            Pattern.compile("(exit status [0-9]+|killed after [0-9]+ ms): [^\\n]*");
+
     // How often the program is checked. It is checked often at first, because most need only a few milliseconds.
     private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(20));
 
@@ -75,6 +78,11 @@ public record Program(List<String> command, Map<String, String> environment, Dur
                 : "killed after " + timeout.toMillis() + " ms";
         String said = OneLine.of(output.text(), REASON_CHARACTERS);
         return new Ended(output.status(), said.isEmpty() ? how : how + ": " + said);
+    }
+
+    /** Replaces the output of programs in a text that quotes how they {@linkplain #run(MonotonicClock) ended}, up to the line's end. */
+    public static String withoutOutput(String text, String replacement) {
+        return QUOTED_OUTPUT.matcher(text).replaceAll("$1: " + Matcher.quoteReplacement(replacement));
     }
 
     private Output run(MonotonicClock clock, int mostBytes) throws IOException, InterruptedException {

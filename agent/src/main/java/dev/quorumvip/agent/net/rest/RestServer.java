@@ -183,6 +183,7 @@ public final class RestServer implements AutoCloseable {
         new DqliteRoutes(plane, validator, shared).addTo(router);
         new V1Routes(plane, validator, shared).addTo(router);
         new RecoveryRoutes(plane.recovery()).addTo(router);
+        VerdictGauge.register(metrics, plane::status);
         new EventRoutes(plane, heartbeat, new SharedReads()).addTo(router);
         ProbeRoutes probes = new ProbeRoutes(plane, metrics);
         probes.addTo(router);

@@ -10,6 +10,8 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Problem;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.Readiness;
+import dev.quorumvip.api.Severity;
+import dev.quorumvip.api.Verdict;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -195,6 +197,18 @@ class RestServerTest {
         assertThat(metrics.body()).contains("quorumvip_lease_valid 0.0");
 
         assertThat(server.get("/openapi.json").body()).contains("\"openapi\": \"3.1.0\"");
+    }
+
+    @Test
+    void theVerdictIsAMetricThatDelaysNoOther() throws Exception {
+        NodeStatus status = server.plane.status();
+        for (Severity severity : Severity.values()) {
+            server.plane.told = Optional.of(status.withVerdict(new Verdict(severity, "", ""), List.of()));
+            assertThat(server.get("/metrics").body()).contains("quorumvip_verdict " + severity.checkStatus() + ".0");
+        }
+
+        server.plane.mood = FakeControlPlane.Mood.HANGS;
+        assertThat(server.get("/metrics").body()).contains("quorumvip_verdict NaN", "quorumvip_lease_valid 0.0");
     }
 
     @Test
