@@ -9,8 +9,18 @@ import java.util.List;
 /** The files of a freshly installed Debian. */
 final class DebianRoot {
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final int BOOKWORM_GLIBC_MINOR = 36;
 
     private DebianRoot() {}
+
+    /** A package that is built with Debian 13's own JDK needs that release's C library, and says so. */
+    static String oldestSuite() {
+        if (Shipped.glibcMinor() <= BOOKWORM_GLIBC_MINOR) {
+            return "bookworm";
+        }
+        System.out.println("this JDK needs a newer C library than Debian 12 has: that release is SKIPPED");
+        return "trixie";
+    }
 
     /** Their directory, or this machine's own root if mmdebstrap cannot make them. */
     static Path of(String suite) {

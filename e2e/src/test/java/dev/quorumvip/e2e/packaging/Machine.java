@@ -115,8 +115,12 @@ final class Machine implements AutoCloseable {
 
     /** Copies the files of a directory here into /root there. */
     void receive(Path source) {
-        long first = running.orElseThrow().children().findFirst().orElseThrow().pid();
-        Programs.run("cp", "--recursive", source + "/.", "/proc/" + first + "/root/root/");
+        Programs.run("cp", "--recursive", source + "/.", "/proc/" + firstProcess() + "/root/root/");
+    }
+
+    /** The id that its systemd has here. */
+    long firstProcess() {
+        return running.orElseThrow().children().findFirst().orElseThrow().pid();
     }
 
     /** What a command line prints there, which has to succeed. */

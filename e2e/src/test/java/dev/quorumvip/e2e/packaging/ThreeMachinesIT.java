@@ -47,7 +47,6 @@ class ThreeMachinesIT {
     private static final String TRACES = "ip address show; nft list tables";
     private static final String CONFIG = "/etc/quorumvip/quorumvip.yaml";
     private static final String VIP = TestNetwork.SUBNET + "50";
-    private static final int BOOKWORM_GLIBC_MINOR = 36;
 
     private final Path directory;
     private final List<Machine> machines = new ArrayList<>();
@@ -64,18 +63,9 @@ class ThreeMachinesIT {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         network = TestNetwork.create(3);
         probe = WireProbe.start(network, VIP);
-        start(1, DebianRoot.of(oldestSuite()), PackageFormat.DEB);
+        start(1, DebianRoot.of(DebianRoot.oldestSuite()), PackageFormat.DEB);
         start(2, DebianRoot.of("trixie"), PackageFormat.TAR);
         start(3, DebianRoot.of("trixie"), PackageFormat.RPM);
-    }
-
-    /** A package that is built with Debian 13's own JDK needs that release's C library, and says so. */
-    private static String oldestSuite() {
-        if (Shipped.glibcMinor() <= BOOKWORM_GLIBC_MINOR) {
-            return "bookworm";
-        }
-        System.out.println("this JDK needs a newer C library than Debian 12 has: that release is SKIPPED");
-        return "trixie";
     }
 
     private void start(int number, Path files, PackageFormat usual) throws Exception {
