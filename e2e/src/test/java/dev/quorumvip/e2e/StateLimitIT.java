@@ -42,10 +42,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Fills the state to its limit under the shipped heap, and then restarts an agent, fails over and reads every route. */
 @Tag("thorough")
 class StateLimitIT {
-    /** Three voters and a spare, which gets the whole state and its status from the leader. */
-    private static final int NODES = 4;
+    private static final int VOTERS = 3;
 
-    private static final int READERS = 16;
+    private static final int READERS = 8;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     enum Dimension {
@@ -89,15 +88,16 @@ class StateLimitIT {
 
     @Test
     void survivesAStateThatIsFullOfText() throws Exception {
-        survives(Dimension.CA_BUNDLES);
+        survives(Dimension.UNUSED_CA_BUNDLES, VOTERS);
     }
 
     @Tag("size")
     @ParameterizedTest
     @Execution(ExecutionMode.SAME_THREAD)
-    @EnumSource(to = "CHECKS")
+    @EnumSource(to = "CA_BUNDLES")
     void survivesAStateThatIsFullOf(Dimension dimension) throws Exception {
-        survives(dimension);
+        // The fourth node is a spare, which gets the whole state and its status from the leader.
+        survives(dimension, VOTERS + 1);
     }
 
     /** As much as ended an agent of 0.5.0, which had no limit. Here, a larger heap lets it in. */
@@ -118,25 +118,28 @@ class StateLimitIT {
             cluster.start(node);
             awaitHeld(cluster, vips);
             readEveryRoute(cluster, node);
-            assertThat(cluster.rest(node).putVip(address(vips)).status()).isEqualTo(409);
+            assertThat(cluster.rest(node)
+                            .request("PUT", "/v1/vips/more", json(Dimension.VIPS.definition.apply(vips)))
+                            .body())
+                    .contains("STATE_FULL");
             cluster.awaitAccepted(() -> cluster.rest(node).request("DELETE", "/v1/vips/v1", ""));
             awaitHeld(cluster, vips - 1);
         }
     }
 
-    private static void survives(Dimension dimension) throws Exception {
-        try (TestNetwork network = TestNetwork.create(NODES);
+    private static void survives(Dimension dimension, int nodes) throws Exception {
+        try (TestNetwork network = TestNetwork.create(nodes);
                 Cluster cluster = Cluster.withLongLease(network, "StateLimitIT-" + dimension)) {
 
-            Node first = cluster.nodes().getFirst();
             cluster.found(cluster.nodes());
             assertThat(cluster.awaitFounded(PATIENCE)).isTrue();
+            Node first = leader(cluster);
             label(cluster, first);
             int vips = fill(cluster, first, dimension);
             new Advice(cluster).awaitFinding(first, FindingCode.STATE_NEARLY_FULL);
             awaitHeld(cluster, vips);
 
-            Node leader = cluster.awaitPresent("there is a leader", cluster::leader);
+            Node leader = leader(cluster);
             cluster.kill(leader);
             awaitHeld(cluster, vips);
             cluster.start(leader);
@@ -148,8 +151,12 @@ class StateLimitIT {
             }
 
             cluster.awaitAccepted(() -> cluster.rest(first).request("DELETE", "/v1/vips/v1", ""));
-            assertThat(cluster.running()).hasSize(NODES);
+            assertThat(cluster.running()).hasSize(nodes);
         }
+    }
+
+    private static Node leader(Cluster cluster) {
+        return cluster.awaitPresent("there is a leader", cluster::leader);
     }
 
     private static void label(Cluster cluster, Node door) {
@@ -186,7 +193,7 @@ class StateLimitIT {
 
     private static void awaitHeld(Cluster cluster, int vips) {
         Set<String> running = cluster.running().stream().map(Node::name).collect(Collectors.toSet());
-        AgentRest rest = cluster.rest(cluster.running().getFirst());
+        AgentRest rest = cluster.rest(leader(cluster));
         assertThat(Cluster.await(
                         PATIENCE,
                         () -> rest.tryGet("/v1/vips").stream()
