@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader Null if no leader is known.
  * @param featureLevel The cluster's feature level. Omitted before the node belongs to a cluster.
  * @param admission Present while the node asks to join a cluster.
+ * @param dataDirectory The agent's data directory, from which 'quorumvip members add' reads the cluster secret.
  */
 public record ClusterStanding(
         NodeIdentity node,
@@ -23,4 +24,5 @@ public record ClusterStanding(
         Integer featureLevel,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AdmissionStatus admission) {}
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AdmissionStatus admission,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String dataDirectory) {}

@@ -12,12 +12,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** An agent without a secret, whose port is open to all, survives clients that misbehave. It has the shipped heap limit. */
@@ -35,7 +34,7 @@ class ClusterPortLimitsIT extends ClusterFixture {
 
     @Override
     int nodeCount() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -43,16 +42,25 @@ class ClusterPortLimitsIT extends ClusterFixture {
         for (int i = 0; i < ADDRESSES; i++) {
             network.client().ip("address", "add", source(i) + "/24", "dev", Node.INTERFACE);
         }
-        SortedMap<String, String> settings =
-                new TreeMap<>(cluster.optionsAlone(node(1)).settings());
-        settings.remove("--cluster-secret-file");
+        cluster.start(node(1), cluster.optionsAlone(node(1)));
+        awaitReady(List.of(node(1)));
         cluster.start(
-                node(1),
-                new StartOptions(settings, cluster.optionsAlone(node(1)).more()));
+                node(2), cluster.optionsAlone(node(2)).joining(List.of(node(1))).on("none"));
+    }
+
+    /** A member that lacks the secret accepts plaintext, and generates none while another member is down. */
+    private void openThePort() throws Exception {
+        cluster.kill(node(2));
+        cluster.kill(node(1));
+        Files.delete(cluster.dataDir(node(1)).resolve("secrets"));
+        cluster.start(node(1), cluster.optionsAlone(node(1)).withoutSecret());
+        awaitReady(List.of(node(1)));
+        awaitServed(Instant.now());
     }
 
     @Test
     void clientsThatMisbehaveAreRefusedAndTheVipLosesNothing() throws Exception {
+        openThePort();
         Instant start = Instant.now();
         try {
             aMessageThatIsTooLargeIsRefused();

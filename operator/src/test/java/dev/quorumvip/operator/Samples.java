@@ -84,6 +84,7 @@ public final class Samples {
                 BALANCED,
                 null,
                 null,
+                null,
                 null);
     }
 

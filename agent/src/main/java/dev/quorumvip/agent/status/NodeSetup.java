@@ -23,7 +23,6 @@ public record NodeSetup(
         String name,
         Instant startedAt,
         FailoverProfile profile,
-        boolean hasSecret,
         boolean restIsOpen,
         Supplier<CheckPolicy> checkPolicy,
         Supplier<HealthReport> health,

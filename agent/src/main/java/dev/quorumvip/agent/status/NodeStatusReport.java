@@ -140,7 +140,7 @@ public final class NodeStatusReport {
     }
 
     /** This node's standing in its cluster. Names are included as far as its own replica has them. */
-    public ClusterStanding standing() {
+    public ClusterStanding standing(String dataDirectory) {
         Optional<? extends MemberFacts> cluster = lifecycle.cluster();
         return new ClusterStanding(
                 identity(),
@@ -152,7 +152,8 @@ public final class NodeStatusReport {
                 cluster.map(in -> parts.consensus().applied().state().level().value())
                         .orElse(null),
                 cluster.flatMap(MemberFacts::failureTolerance).orElse(null),
-                admission());
+                admission(),
+                dataDirectory);
     }
 
     private @Nullable AdmissionStatus admission() {

@@ -93,7 +93,7 @@ final class OwnFindings {
             gates.whyUnavailable().ifPresent(why -> to.add(new MachineDiagnostic.NoKernelFence(false, why)));
             gates.whyTransactions().ifPresent(why -> to.add(new MachineDiagnostic.FenceUsesTransactions(why)));
         }
-        if (!setup.hasSecret()) {
+        if (lifecycle.cluster().isPresent() && lifecycle.secret().isMissing()) {
             to.add(MachineDiagnostic.Plain.NO_CLUSTER_SECRET);
         }
         CheckPolicy policy = setup.checkPolicy().get();

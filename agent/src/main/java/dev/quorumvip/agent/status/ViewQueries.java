@@ -136,7 +136,8 @@ public final class ViewQueries implements StateCopy.Source {
                                 .flatMap(vip -> vip.assignment().stream())
                                 .mapToLong(assignment -> assignment.grant().value())
                                 .reduce(known.lastGrant(), Math::max),
-                        Optional.of(FeatureLevel.BASE)));
+                        Optional.of(FeatureLevel.BASE),
+                        Optional.empty()));
         membersIndex = whole ? view.logIndex() : membersIndex;
         converted = state;
         return state;

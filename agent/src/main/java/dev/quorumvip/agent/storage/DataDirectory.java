@@ -295,6 +295,11 @@ public final class DataDirectory implements AutoCloseable {
         return RecordSet.secrets(path).value();
     }
 
+    /** Whether the directory at {@code path} has a cluster secret. Reads nothing. */
+    public static boolean hasSecrets(Path path) {
+        return Files.exists(path.resolve(RecordSet.SECRETS));
+    }
+
     /** Reads the state that was last passed to the hooks. Call only once. */
     public HookMemory hookMemory() {
         return new HookRecord(RecordSet.hooks(path));

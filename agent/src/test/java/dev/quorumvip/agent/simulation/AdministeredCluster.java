@@ -61,6 +61,7 @@ final class AdministeredCluster {
     final AdministratorSabotage sabotage;
     final Map<UUID, SimulatedGroup> groups = new HashMap<>();
     final AdministratorChecks checks = new AdministratorChecks(this);
+    final SimulatedSecrets secrets = new SimulatedSecrets(this);
 
     /** The configuration of agents that start from now on, as their status sees it. */
     Function<SimulatedMachine, NodeSetup> setups = AdministeredCluster::faultlessSetup;
@@ -101,6 +102,7 @@ final class AdministeredCluster {
         this.sabotage = sabotage;
         world = new SingleHolderSimulation(seed, Sabotage.NONE, plans);
         world.administered = true;
+        world.network.seals = secrets;
         world.drainOnStop = sabotage == AdministratorSabotage.STOP_COUNTS_AS_DRAIN;
         vip = world.wishes.addresses().getFirst();
         world.machines().forEach(machine -> world.time.every(SingleHolderSimulation.TICK, machine::tick));
@@ -131,7 +133,6 @@ final class AdministeredCluster {
                 name,
                 TODAY,
                 FailoverProfile.BALANCED,
-                true,
                 false,
                 () -> new CheckPolicy(name, AllowedCommands.NONE, false),
                 () -> new HealthReport(List.of()),

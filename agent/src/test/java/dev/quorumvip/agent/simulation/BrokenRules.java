@@ -146,7 +146,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 state.keptEven(),
                 state.lastDefinition(),
                 state.lastGrant(),
-                state.raisedLevel());
+                state.raisedLevel(),
+                state.founding());
     }
 
     private static Optional<ClusterState> changed(ClusterState state, Command command, boolean forThis) {
@@ -170,7 +171,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                         state.keptEven(),
                         state.lastDefinition(),
                         state.lastGrant(),
-                        state.raisedLevel()))
+                        state.raisedLevel(),
+                        state.founding()))
                 : Optional.empty();
     }
 
@@ -223,7 +225,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 ended.keptEven(),
                 ended.lastDefinition(),
                 ended.lastGrant(),
-                ended.raisedLevel()));
+                ended.raisedLevel(),
+                ended.founding()));
     }
 
     private static Optional<ClusterState> assigned(ClusterState state, Command command, boolean forThis) {

@@ -34,6 +34,7 @@ record SimulatedDirectory(AdministeredCluster cluster, SimulatedMachine machine)
         machine.disk.former = former;
         machine.disk.recovery = before.recovery;
         machine.disk.rollback = before.rollback;
+        machine.disk.secrets = before.secrets;
     }
 
     @Override

@@ -39,6 +39,8 @@ final class SimulatedDisk implements Journal {
         Optional<SavedDefinitions> copy = Optional.empty();
         Optional<SimulatedPeer.Stored> log = Optional.empty();
         Generations generations = Generations.NONE;
+        FoundingRecord founding = FoundingRecord.EMPTY;
+        List<Integer> secrets = List.of(SimulatedSecrets.NONE);
         Optional<RollbackRecord> rollback = Optional.empty();
 
         /** Whether this is a snapshot. Only the simulation's checks know that. */
@@ -56,6 +58,8 @@ final class SimulatedDisk implements Journal {
             snapshot.log = log.map(SimulatedPeer.Stored::copy);
             snapshot.generations = generations;
             snapshot.rollback = rollback;
+            snapshot.founding = founding;
+            snapshot.secrets = secrets;
             snapshot.restored = true;
             return snapshot;
         }
@@ -109,7 +113,7 @@ final class SimulatedDisk implements Journal {
 
     @Override
     public void founding(FoundingRecord record, Runnable then) {
-        throw new AssertionError("founded long ago");
+        write(() -> contents.founding = record, then);
     }
 
     @Override

@@ -22,6 +22,14 @@ final class SimulatedNetwork {
 
     private record Firewall(ClusterAddress from, ClusterAddress to, PortWatch.Protocol protocol) {}
 
+    /** Decides whether a machine can read another's datagram. */
+    @FunctionalInterface
+    interface Seals {
+        boolean opens(SimulatedMachine from, SimulatedMachine to);
+    }
+
+    Seals seals = (from, to) -> true;
+
     private final Map<ClusterAddress, SimulatedMachine> machines = new HashMap<>();
     private final Map<List<ClusterAddress>, Message.Renew> lastRenewals = new HashMap<>();
     private final List<SimulatedMachine> all;
@@ -86,7 +94,7 @@ final class SimulatedNetwork {
                 ? chance.longTime().toNanos()
                 : 100_000 + chance.below(chance.strikes(wire.slow()) ? 60_000_000 : 2_000_000);
         time.afterNanos(delay + distances[from.number] + distances[to.number], () -> {
-            if (cuts[from.number][to.number] > 0) {
+            if (cuts[from.number][to.number] > 0 || !seals.opens(from, to)) {
                 return;
             }
             if (message instanceof Message.InCluster inside) {

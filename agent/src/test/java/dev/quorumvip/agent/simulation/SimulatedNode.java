@@ -19,6 +19,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
+import dev.quorumvip.agent.quorum.secret.SecretHost;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
@@ -194,7 +195,17 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
 
     @Override
     public FoundingRecord foundingPromise() {
-        throw new AssertionError("a single machine founds the cluster");
+        return contents.founding;
+    }
+
+    @Override
+    public SecretHost secrets() {
+        return cluster.secrets.hostOf(this, disk);
+    }
+
+    @Override
+    public boolean hasLog() {
+        return contents.log.isPresent();
     }
 
     @Override

@@ -219,9 +219,7 @@ final class SetupReader {
         ConfigInspection seen =
                 new AgentConfigLoader(Map.of(), () -> "node").inspect(new ConfigFlags(flags, Optional.empty()));
         seen.problems().forEach(problem -> problems.add(option(problem.key()), problem.reason()));
-        seen.warnings().stream()
-                .filter(warning -> !warning.key().equals(ConfigKey.CLUSTER_SECRET_FILE.yaml()))
-                .forEach(warning -> problems.warn(option(warning.key()), warning.reason()));
+        seen.warnings().forEach(warning -> problems.warn(option(warning.key()), warning.reason()));
     }
 
     private static String option(String key) {

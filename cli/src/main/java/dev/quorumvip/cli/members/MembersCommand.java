@@ -3,6 +3,7 @@ package dev.quorumvip.cli.members;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.cli.command.CommandFailedException;
@@ -14,16 +15,15 @@ import dev.quorumvip.cli.connection.ResponseText;
 import dev.quorumvip.cli.connection.WaitOption;
 import dev.quorumvip.cli.manifest.StaticPodFiles;
 import dev.quorumvip.cli.service.AgentService;
-import dev.quorumvip.cli.service.WitnessCertificate;
-import dev.quorumvip.cli.setup.JoinToken;
+import dev.quorumvip.cli.setup.Invitation;
 import dev.quorumvip.cli.setup.ReaddressCommand;
 import dev.quorumvip.cli.terminal.Confirmation;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.tls.TlsFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,28 +72,61 @@ public final class MembersCommand extends PrintingCommand {
 
     @Command(
             name = "add",
-            description = "Print the command that adds another machine to the cluster. The output "
-                    + "contains the cluster secret. Run 'members add' as root on a member. In a Kubernetes control plane, the "
-                    + "command adds a witness, and also contains a private key.")
-    void add(@Mixin ConnectionOptions connection) throws AgentCallException, IOException {
+            description = "Print the command that adds another machine to the cluster, with a token that expires. "
+                    + "'quorumvip start' takes the same --token. Run 'members add' as root on a member. In a Kubernetes "
+                    + "control plane, the command adds a witness.")
+    void add(
+            @Option(
+                            names = "--ttl",
+                            paramLabel = "TIME",
+                            defaultValue = Invitation.USUAL_TTL,
+                            description = "How long the token is valid, such as 10m or 2d. Default: ${DEFAULT-VALUE}")
+                    String ttl,
+            @Mixin ConnectionOptions connection)
+            throws AgentCallException {
+        Duration valid = validity(ttl);
         TlsFiles ofPod = StaticPodFiles.tlsIn(staticPod);
         boolean inPod = !Files.notExists(ofPod.key());
         if (inPod && !Files.isReadable(ofPod.key())) {
             throw new CommandFailedException(ofPod.key() + ": access denied. Run the command as root");
         }
-        Optional<TlsFiles> tls = inPod ? Optional.of(ofPod) : service.witnessTls();
-        ClusterSecret secret = (inPod ? service.at(staticPod) : service)
-                .secret()
-                .orElseThrow(
-                        () -> new CommandFailedException(
-                                "this machine has no cluster secret file. "
-                                        + "Configure the other machine like this one, and set 'join:' to this machine's cluster address"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
-        print(JoinToken.command(ClusterAddress.parse(standing.node().clusterAddress()), secret)
-                + (tls.isPresent()
-                        ? " --witness --certificate "
-                                + WitnessCertificate.read(tls.get()).encoded()
-                        : ""));
+        if (standing.clusterId() == null) {
+            throw new CommandFailedException("this machine is in no cluster: run the command on a member");
+        }
+        String data = standing.dataDirectory();
+        if (data == null) {
+            throw new CommandFailedException("the running agent is too old for tokens. Restart it with this release, "
+                    + "or copy its secret file to the other machine and use 'quorumvip join --token-file'");
+        }
+        ClusterSecret secret = (inPod ? service.at(staticPod).secret() : secretOfAgent(Path.of(data)))
+                .orElseThrow(() -> new CommandFailedException(
+                        "there is no cluster secret in " + data + ". Run the command on the agent's machine, or in its "
+                                + "container. If 'quorumvip status' shows NO_CLUSTER_SECRET, another machine needs "
+                                + "only --join and this machine's cluster address"));
+        Invitation invitation = Invitation.of(
+                ClusterAddress.parse(standing.node().clusterAddress()),
+                secret,
+                valid,
+                inPod || service.witnessTls().isPresent());
+        print(invitation.command());
+        printError(invitation.caution());
+    }
+
+    private Optional<ClusterSecret> secretOfAgent(Path data) {
+        return AgentService.secretIn(data).or(service::secret);
+    }
+
+    private Duration validity(String ttl) {
+        try {
+            Duration valid = DurationText.parse(ttl);
+            if (valid.toSeconds() > 0) {
+                return valid;
+            }
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage("--ttl: " + e.getMessage());
+        }
+        throw wrongUsage("--ttl: must be at least 1s");
     }
 
     @Command(

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.node.Keyring;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.raft.NewestDefinitions;
@@ -32,6 +33,9 @@ import java.util.function.Consumer;
 public final class AgentService {
     /** The settings that say how an agent finds its cluster. They exclude each other. */
     private static final List<String> BOOTSTRAP = List.of("initial-peers", "join", "await-founding");
+
+    /** They exclude the secret file, which a new member gets. */
+    private static final List<String> TOKENS = List.of(ConfigKey.TOKEN.yaml(), ConfigKey.TOKEN_FILE.yaml());
 
     private final ServiceFiles files;
     private final Path defaultData;
@@ -216,6 +220,14 @@ public final class AgentService {
         }
     }
 
+    /** The secret that the agent of this data directory uses. */
+    public static Optional<ClusterSecret> secretIn(Path data) {
+        if (!Files.notExists(data) && !Files.isReadable(data)) {
+            throw failure(data, new AccessDeniedException(data.toString()));
+        }
+        return Keyring.storedIn(data);
+    }
+
     /** False also if the file holds no usable secret. */
     public boolean hasSecret(ClusterSecret secret) {
         try {
@@ -297,9 +309,13 @@ public final class AgentService {
 
     /** Plans a change of these settings. The file's other settings stay. */
     public ServiceChange plan(List<String> command, Map<String, Object> settings, Optional<ClusterSecret> secret) {
+        List<String> replaced = new ArrayList<>(BOOTSTRAP);
+        if (settings.containsKey(ConfigKey.CLUSTER_SECRET_FILE.yaml())) {
+            replaced.addAll(TOKENS);
+        }
         for (ConfigKey key : ConfigKey.values()) {
             Object wanted = settings.get(key.yaml());
-            if ((wanted != null || BOOTSTRAP.contains(key.yaml()))
+            if ((wanted != null || replaced.contains(key.yaml()))
                     && variable(key)
                             .filter(value -> !value.equals(String.valueOf(wanted)))
                             .isPresent()) {
@@ -307,7 +323,7 @@ public final class AgentService {
                         + ", which would override this command's setting. Remove that line. Nothing was changed.");
             }
         }
-        ServiceChange change = new ServiceChange(command, config().with(settings, BOOTSTRAP), secret, Optional.empty());
+        ServiceChange change = new ServiceChange(command, config().with(settings, replaced), secret, Optional.empty());
         try {
             files.requireWritable(change);
         } catch (IOException e) {

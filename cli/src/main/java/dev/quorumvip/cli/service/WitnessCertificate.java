@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 
 /** The certificate with which a witness joins the static Pods of a control plane. Each part is PEM. */
@@ -33,14 +34,7 @@ public record WitnessCertificate(String certificate, String key, String authorit
                 Files.readString(files.authorities()));
     }
 
-    /** One word for the command line. */
-    public String encoded() {
-        return Base64.getEncoder()
-                .encodeToString(
-                        String.join(SEPARATOR, certificate, key, authorities).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Reads what {@link #encoded} wrote. Empty unless an agent could use the result. */
+    /** Reads the three parts from one word in Base64. Empty unless an agent could use the result. */
     public static Optional<WitnessCertificate> decode(String encoded) throws IOException {
         String[] parts;
         try {
@@ -48,10 +42,15 @@ public record WitnessCertificate(String certificate, String key, String authorit
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-        if (parts.length != 3) {
+        return of(List.of(parts));
+    }
+
+    /** Empty unless an agent could use these three parts. */
+    public static Optional<WitnessCertificate> of(List<String> parts) throws IOException {
+        if (parts.size() != 3) {
             return Optional.empty();
         }
-        WitnessCertificate decoded = new WitnessCertificate(parts[0], parts[1], parts[2]);
+        WitnessCertificate decoded = new WitnessCertificate(parts.get(0), parts.get(1), parts.get(2));
         return decoded.isUsable() ? Optional.of(decoded) : Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.api.ClusterRequest;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.VipAddressException;
 import dev.quorumvip.api.VipState;
@@ -104,7 +105,7 @@ public final class InitCommand extends PrintingCommand {
         if (vips.stream().anyMatch(vip -> vip.ip().equals(own.ip()))) {
             throw wrongUsage(IpText.of(own.ip()) + " is the cluster address: a virtual IP needs a free address");
         }
-        ClusterSecret secret = service.secret().orElseGet(JoinToken::generate);
+        ClusterSecret secret = service.secret().orElseGet(ClusterSecret::generate);
         try (NewMember member = new NewMember(service, endpoint)) {
             if (!founded) {
                 found(member, own, secret);
@@ -113,15 +114,15 @@ public final class InitCommand extends PrintingCommand {
                 claim(member);
             }
         }
+        Invitation invitation = Invitation.of(own, secret, DurationText.parse(Invitation.USUAL_TTL), false);
         print("");
         print("On each other machine, install quorumvip and run:");
         print("");
-        print("    " + JoinToken.command(own, secret));
+        print("    " + invitation.command());
         print("");
         print("A cluster needs three machines to survive a failure. To add a "
                 + "machine that only votes, join with --witness.");
-        print("Keep the token secret. Anyone who has the token and can reach port " + own.port()
-                + " can take over the virtual IPs.");
+        print(invitation.caution() + " 'quorumvip members add' prints a new token.");
         service.finish();
     }
 

@@ -4,6 +4,8 @@ import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.raft.transport.HandOut;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.cli.command.CommandFailedException;
 import dev.quorumvip.cli.command.PrintingCommand;
@@ -17,11 +19,14 @@ import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,9 +54,15 @@ public final class JoinCommand extends PrintingCommand {
             paramLabel = "TOKEN",
             arity = "0..1",
             interactive = true,
-            description =
-                    "The cluster secret. If you give --token without a value, the command prompts for the secret.")
+            description = "The token that 'quorumvip members add' prints, or the cluster secret itself. "
+                    + "If you give --token without a value, the command prompts for it.")
     private @Nullable String token;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "A file that contains the token or the cluster secret, instead of --token.")
+    private @Nullable Path tokenFile;
 
     @Option(
             names = "--token-base64",
@@ -70,8 +81,8 @@ public final class JoinCommand extends PrintingCommand {
     @Option(
             names = "--certificate",
             paramLabel = "BASE64",
-            description = "For the witness of a Kubernetes control plane: the certificate that 'quorumvip members add' "
-                    + "prints on a control-plane machine. Requires --witness.")
+            description = "For the witness of a Kubernetes control plane: the agents' certificate, key and CA. "
+                    + "A token from a control-plane machine makes this option unnecessary. Requires --witness.")
     private @Nullable String certificate;
 
     @Option(
@@ -96,19 +107,26 @@ public final class JoinCommand extends PrintingCommand {
     protected void run() throws AgentCallException, IOException {
         ClusterAddress other = other();
         ClusterAddress own = own(other);
-        ClusterSecret secret = secret();
+        ClusterSecret given = given();
+        Optional<JoinToken> expiring = expiring(given);
         Optional<WitnessCertificate> ofWitness = certificate();
         Endpoint endpoint = service.agent(agent);
         boolean admitted = service.isMember();
         if (admitted
                 && !(service.unfinished(COMMAND).equals(Optional.of(List.of(other.toString(), own.toString())))
-                        && service.hasSecret(secret))) {
+                        && expiring.map(this::fitsOwnSecret).orElseGet(() -> service.hasSecret(given)))) {
             throw ExistingMember.of(service, endpoint).refusal();
         }
         if (admitted) {
             service.startIfStopped();
+        } else if (expiring.isPresent()) {
+            start(endpoint, own, other, redeem(own, other, expiring.get(), ofWitness));
         } else {
-            ask(endpoint, own, other, plan(own, other, secret, ofWitness));
+            ServiceChange change = plan(own, other, given, ofWitness);
+            checks.requireOwn(own);
+            checks.requireStartable(change, own);
+            connect(own, other);
+            start(endpoint, own, other, change);
         }
         try (NewMember newcomer = new NewMember(service, endpoint)) {
             Admission admission = new Admission(newcomer.client(), own, other);
@@ -134,12 +152,34 @@ public final class JoinCommand extends PrintingCommand {
         return service.plan(command, secret, witness, settings);
     }
 
-    private void ask(Endpoint endpoint, ClusterAddress own, ClusterAddress other, ServiceChange change)
-            throws AgentCallException, IOException {
+    private boolean fitsOwnSecret(JoinToken expiring) {
+        return service.secret().filter(secret -> expiring.isFor(secret.bytes())).isPresent();
+    }
+
+    private ServiceChange redeem(
+            ClusterAddress own, ClusterAddress other, JoinToken expiring, Optional<WitnessCertificate> given)
+            throws IOException {
         checks.requireOwn(own);
+        connect(own, other);
+        HandOut.Reply reply = checks.redeem(own, other, expiring);
+        Optional<WitnessCertificate> handed = WitnessCertificate.of(reply.certificate());
+        if (expiring.terms().withCertificate() && handed.isEmpty()) {
+            throw new CommandFailedException(other + " has no usable certificate for a witness. "
+                    + "Run 'quorumvip status' on that machine. Nothing was changed.");
+        }
+        ServiceChange change =
+                plan(own, other, new ClusterSecret(reply.secret().orElseThrow()), given.or(() -> handed));
         checks.requireStartable(change, own);
+        return change;
+    }
+
+    private void connect(ClusterAddress own, ClusterAddress other) {
         print("Connecting to " + other + " ...");
         checks.requireOpen(own, other);
+    }
+
+    private void start(Endpoint endpoint, ClusterAddress own, ClusterAddress other, ServiceChange change)
+            throws AgentCallException, IOException {
         print("Starting the agent at " + own + " ...");
         AgentService.Undo undo = service.start(change);
         print("Asking to join ...");
@@ -168,9 +208,30 @@ public final class JoinCommand extends PrintingCommand {
         return Optional.of(decoded);
     }
 
-    private ClusterSecret secret() {
-        if ((token == null) == (tokenBase64 == null)) {
-            throw wrongUsage("give the cluster secret with either --token or --token-base64");
+    private Optional<JoinToken> expiring(ClusterSecret given) {
+        Optional<JoinToken> expiring;
+        try {
+            expiring = given.asToken();
+        } catch (IllegalArgumentException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+        if (!witness && expiring.filter(it -> it.terms().withCertificate()).isPresent()) {
+            throw wrongUsage("this token requires --witness: only a witness joins a control plane this way");
+        }
+        return expiring;
+    }
+
+    /** The secret, or the text of a token. */
+    private ClusterSecret given() {
+        if (Stream.of(token, tokenFile, tokenBase64).filter(Objects::nonNull).count() != 1) {
+            throw wrongUsage("give exactly one of --token, --token-file and --token-base64");
+        }
+        if (tokenFile != null) {
+            try {
+                return ClusterSecret.read(tokenFile);
+            } catch (IllegalArgumentException e) {
+                throw wrongUsage("--token-file: " + e.getMessage());
+            }
         }
         byte[] bytes;
         try {

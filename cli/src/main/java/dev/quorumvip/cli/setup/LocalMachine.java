@@ -6,6 +6,9 @@ import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.linux.host.OwnAddress;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.raft.transport.HandOut;
+import dev.quorumvip.agent.raft.transport.HandOutClient;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -52,6 +55,12 @@ interface LocalMachine {
             socket.bind(new InetSocketAddress(source, 0));
             socket.connect(member.toSocketAddress(), Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
         }
+    }
+
+    /** Exchanges a token for the cluster secret. The member keeps no record of that. */
+    default HandOut.Reply redeem(InetAddress source, ClusterAddress member, JoinToken token) {
+        return HandOutClient.ask(source, member, token, new HandOut.Request(0, 0))
+                .join();
     }
 
     /** Reads a configuration as the service would, which does not have this command's environment. */

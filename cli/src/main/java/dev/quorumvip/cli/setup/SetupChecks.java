@@ -7,6 +7,8 @@ import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.raft.transport.HandOut;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.cli.command.CommandFailedException;
 import dev.quorumvip.cli.service.AgentService;
@@ -109,6 +111,22 @@ record SetupChecks(AgentService service, LocalMachine machine) {
                     + "). Check the address, and run 'systemctl status quorumvip' on that machine. Its firewall must allow "
                     + firewall + ". Nothing was changed.");
         }
+    }
+
+    /** Refuses a token for which the member does not hand out the secret. */
+    HandOut.Reply redeem(ClusterAddress own, ClusterAddress member, JoinToken token) {
+        HandOut.Reply reply = machine.redeem(own.ip(), member, token);
+        String again = ". To get a new command, run 'quorumvip members add' on that machine";
+        String refusal = switch (reply.answer()) {
+            case GRANTED -> "";
+            case TOKEN_EXPIRED -> "the token expired at " + token.expires() + ", by the clock of " + member + again;
+            case TOKEN_INVALID -> "wrong token: it was not made from the cluster secret of " + member + again;
+            default -> member + " does not answer the token. Check that it runs 0.6.0 or later, and try again";
+        };
+        if (!refusal.isEmpty()) {
+            throw new CommandFailedException(refusal + ". Nothing was changed.");
+        }
+        return reply;
     }
 
     /** The members whose TCP port can be reached from {@code own}. */

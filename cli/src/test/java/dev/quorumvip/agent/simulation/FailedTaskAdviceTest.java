@@ -29,7 +29,6 @@ class FailedTaskAdviceTest extends AdviceFixture {
                 usual.name(),
                 usual.startedAt(),
                 usual.profile(),
-                usual.hasSecret(),
                 usual.restIsOpen(),
                 usual.checkPolicy(),
                 () -> {

@@ -50,7 +50,6 @@ class MachineAdviceTest extends AdviceFixture {
 
     // The configuration of n1's next agent.
     private String nodeName = "n1";
-    private boolean hasSecret = true;
     private boolean restIsOpen;
     private AllowedCommands allowed = AllowedCommands.NONE;
 
@@ -251,14 +250,14 @@ class MachineAdviceTest extends AdviceFixture {
 
     @Test
     void anOpenConfigurationIsClosed() {
-        hasSecret = false;
+        cluster.secrets.lacking.add(n1);
         restIsOpen = true;
         allowed = AllowedCommands.ANY;
         form();
         admin.awaitFinding(n0, FindingCode.NO_CLUSTER_SECRET);
         admin.awaitFinding(n0, FindingCode.REST_OPEN);
         admin.awaitFinding(n0, FindingCode.ANY_PROGRAM_ALLOWED);
-        hasSecret = true;
+        cluster.secrets.lacking.clear();
         restIsOpen = false;
         allowed = AllowedCommands.NONE;
         admin.restart(n1);
@@ -329,7 +328,6 @@ class MachineAdviceTest extends AdviceFixture {
                 nodeName,
                 Instant.EPOCH,
                 FailoverProfile.BALANCED,
-                hasSecret,
                 restIsOpen,
                 () -> policy,
                 this::health,

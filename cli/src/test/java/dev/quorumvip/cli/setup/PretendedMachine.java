@@ -5,12 +5,17 @@ import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.SecretAnswer;
+import dev.quorumvip.agent.raft.transport.HandOut;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,6 +30,21 @@ final class PretendedMachine implements LocalMachine {
 
     /** Source addresses from which no other machine is reached. */
     final Set<InetAddress> firewalled = new HashSet<>();
+
+    /** What the other machines hand out for a token. */
+    byte[] secret = new byte[16];
+
+    List<String> certificate = List.of();
+
+    @Override
+    public HandOut.Reply redeem(InetAddress source, ClusterAddress member, JoinToken token) {
+        if (!token.isFor(secret)) {
+            return HandOut.Reply.of(SecretAnswer.TOKEN_INVALID);
+        }
+        return token.expires().isAfter(Instant.now())
+                ? HandOut.Reply.granted(secret, token.terms().withCertificate() ? certificate : List.of())
+                : HandOut.Reply.of(SecretAnswer.TOKEN_EXPIRED);
+    }
 
     @Override
     public boolean has(InetAddress ip) {

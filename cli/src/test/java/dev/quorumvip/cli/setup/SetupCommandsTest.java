@@ -6,8 +6,10 @@ import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.MachineMarks;
+import dev.quorumvip.agent.storage.StoredSecrets;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;
@@ -25,8 +27,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,6 +48,9 @@ import picocli.CommandLine;
 /** {@code quorumvip init} and {@code join}, before an agent that answers as one that has just been started. */
 @Timeout(180)
 class SetupCommandsTest {
+    private static final byte[] OWN = "one-of-the-administrators-own".getBytes(StandardCharsets.US_ASCII);
+
+    private final PretendedMachine machine = new PretendedMachine();
     private final RunningServer agent = new RunningServer();
     private final List<String> started = new ArrayList<>();
 
@@ -63,7 +71,10 @@ class SetupCommandsTest {
         assertThat(init.err()).isEmpty();
         String secret = Files.readString(file("cluster.secret")).strip();
         assertThat(init.out())
-                .contains("Virtual IP 192.0.2.5/24 is on this machine", "quorumvip join 192.0.2.11 --token " + secret);
+                .contains("Virtual IP 192.0.2.5/24 is on this machine", "quorumvip join 192.0.2.11 --token ")
+                .doesNotContain(secret);
+        assertThat(tokenIn(init).isFor(secret.getBytes(StandardCharsets.US_ASCII)))
+                .isTrue();
         assertThat(secret).hasSizeGreaterThanOrEqualTo(32);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("cluster.secret"))))
                 .isEqualTo("rw-------");
@@ -77,10 +88,77 @@ class SetupCommandsTest {
 
     /** Every 64th would begin so; {@code -h…} then asks for help. */
     @Test
-    void aTokenDoesNotLookLikeAnOption() {
-        assertThat(Stream.generate(JoinToken::generate).limit(1_000))
-                .map(secret -> JoinToken.command(ClusterAddress.parse("192.0.2.11:8800"), secret))
-                .allMatch(command -> command.matches(".* --token [^-]\\S+"));
+    void aSecretDoesNotLookLikeAnOption() {
+        assertThat(Stream.generate(ClusterSecret::generate).limit(1_000)).allMatch(secret -> secret.bytes()[0] != '-');
+    }
+
+    @Test
+    void membersAddMakesATokenFromTheSecretThatTheAgentKeeps() {
+        Path data = directory.resolve("elsewhere");
+        try (DataDirectory open = DataDirectory.open(data, new Random(1), InstantSource.system())) {
+            open.secrets().write(new StoredSecrets(List.of(Base64.getEncoder().encodeToString(OWN))));
+        }
+        assertThat(membersAdd().err()).contains("there is no cluster secret");
+        agent.plane.dataDirectory = data.toString();
+
+        Instant before = Instant.now();
+        JoinToken usual = tokenIn(membersAdd());
+        JoinToken longer = tokenIn(membersAdd("--ttl", "2d"));
+        Instant after = Instant.now().plusSeconds(1);
+
+        assertThat(usual.isFor(OWN)).isTrue();
+        assertThat(usual.expires().minus(Duration.ofHours(1))).isBetween(before, after);
+        assertThat(longer.expires().minus(Duration.ofDays(2))).isBetween(before, after);
+        assertThat(List.of("0", "-1h", "5", "soon")).allSatisfy(ttl -> {
+            Execution refused = membersAdd("--ttl=" + ttl);
+            assertThat(refused.code()).isEqualTo(2);
+            assertThat(refused.err()).contains("--ttl: ");
+        });
+    }
+
+    @Test
+    void aTokenThatDoesNotWorkChangesNothing() {
+        machine.secret = OWN;
+        String valid = JoinToken.of(OWN, new JoinToken.Terms(Integer.MAX_VALUE * 4L, false))
+                .text();
+
+        assertThat(joinWith(
+                                "--token",
+                                JoinToken.of(OWN, new JoinToken.Terms(1, false)).text())
+                        .err())
+                .contains("the token expired at 1970", "quorumvip members add");
+        assertThat(joinWith("--token", valid.replace(".8", ".9")).err()).contains("wrong token: it was not made from");
+        assertThat(joinWith("--token", valid.substring(0, 30)).err()).contains("incomplete or damaged");
+        assertThat(joinWith("--token-file", file("none").toString()).err())
+                .contains("--token-file: ", "does not exist");
+        assertThat(directory.resolve("etc")).doesNotExist();
+    }
+
+    @Test
+    void takesTheSecretFromAFileAndReplacesAConfiguredToken() throws IOException {
+        configure("token: abcdefghijklmnop\n");
+
+        joinWith("--token-file", Files.write(directory.resolve("token"), OWN).toString())
+                .succeeded();
+
+        assertThat(ClusterSecret.read(file("cluster.secret")).bytes()).isEqualTo(OWN);
+        assertThat(started).singleElement().asString().doesNotContain("token");
+    }
+
+    private Execution membersAdd(String... options) {
+        return run(
+                new MembersCommand(Confirmation.onTerminal(), service()),
+                Stream.concat(Stream.of("add", "--http", agent.hostPort()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private Execution joinWith(String option, String value) {
+        return join("192.0.2.11", option, value, "--bind-cluster", "192.0.2.12:8800");
+    }
+
+    private static JoinToken tokenIn(Execution printed) {
+        return JoinToken.parse(printed.out().replaceFirst("(?s).*--token (\\S+).*", "$1"))
+                .orElseThrow();
     }
 
     @ParameterizedTest
@@ -99,10 +177,15 @@ class SetupCommandsTest {
                 run(new MembersCommand(Confirmation.onTerminal(), service()), "add", "--http", agent.hostPort());
 
         add.succeeded();
-        assertThat(add.out().strip()).matches("quorumvip join \\S+ --token-base64 [\\w+/=]+");
+        assertThat(add.out().strip()).matches("quorumvip join \\S+ --token qvt1[-\\w.]+");
+
         Files.delete(file("cluster.secret"));
-        String token = add.out().substring(add.out().lastIndexOf(' ')).strip();
-        join("192.0.2.11", "--token-base64", token, "--bind-cluster", "192.0.2.12:8800")
+        machine.secret = secret.getBytes(StandardCharsets.ISO_8859_1);
+        joinWith("--token", tokenIn(add).text()).succeeded();
+        assertThat(ClusterSecret.read(file("cluster.secret")).bytes()).isEqualTo(machine.secret);
+
+        Files.delete(file("cluster.secret"));
+        joinWith("--token-base64", Base64.getEncoder().encodeToString(machine.secret))
                 .succeeded();
         assertThat(ClusterSecret.read(file("cluster.secret")).bytes())
                 .isEqualTo(secret.getBytes(StandardCharsets.ISO_8859_1));
@@ -113,8 +196,9 @@ class SetupCommandsTest {
         Files.createDirectories(directory.resolve("etc"));
         Files.writeString(file("cluster.secret"), "one-of-the-administrators-own\n");
         Files.writeString(file("quorumvip.yaml"), "log-level: debug\n");
-        assertThat(init("--bind-cluster", "192.0.2.11:8801").out())
-                .contains("quorumvip join 192.0.2.11:8801 --token one-of-the-administrators-own");
+        Execution init = init("--bind-cluster", "192.0.2.11:8801");
+        assertThat(init.out()).contains("quorumvip join 192.0.2.11:8801 --token ");
+        assertThat(tokenIn(init).isFor(OWN)).isTrue();
         assertThat(file("quorumvip.yaml.old")).hasContent("log-level: debug\n");
     }
 
@@ -167,7 +251,7 @@ class SetupCommandsTest {
                 "--bind-cluster",
                 "192.0.2.11:8800");
 
-        assertThat(init.out()).contains("--token one-of-the-administrators-own");
+        assertThat(tokenIn(init).isFor(OWN)).isTrue();
         assertThat(file("cluster.secret")).doesNotExist();
     }
 
@@ -377,7 +461,6 @@ class SetupCommandsTest {
     }
 
     private Execution join(String... arguments) {
-        PretendedMachine machine = new PretendedMachine();
         machine.answering.addAll(
                 List.of(ClusterAddress.parse("192.0.2.11:8800"), ClusterAddress.parse("[2001:db8::11]:8801")));
         return run(new JoinCommand(service(), Endpoint.http(agent.hostPort()), machine), arguments);

@@ -16,10 +16,12 @@ import dev.quorumvip.tls.TlsRole;
 import dev.quorumvip.tls.testing.TestCa;
 import dev.quorumvip.tls.testing.TestIdentity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -42,12 +44,15 @@ class WitnessJoinTest {
     private final Path etc;
     private final TlsFiles tls;
     private final AgentService service;
+    private final List<String> parts;
 
     WitnessJoinTest(@TempDir Path directory) throws IOException {
         pod = directory.resolve("run");
         etc = directory.resolve("etc");
         tls = CA.issue(TlsRole.AGENT).writeTo(Files.createDirectories(pod.resolve("tls")), CA);
         Files.writeString(pod.resolve("cluster.secret"), SECRET);
+        WitnessCertificate issued = WitnessCertificate.read(tls);
+        parts = List.of(issued.certificate(), issued.key(), issued.authorities());
         service = new AgentService(etc, directory.resolve("data"), System.getProperty("user.name"), () -> {});
     }
 
@@ -68,7 +73,24 @@ class WitnessJoinTest {
         assertThat(WitnessCertificate.read(own)).isEqualTo(WitnessCertificate.read(tls));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(own.key())))
                 .isEqualTo("rw-------");
-        assertThat(printed(pod.resolve("none"))).as("on the witness").isEqualTo(printed(pod));
+        join(printed(pod.resolve("none"))).succeeded();
+        assertThat(printed(pod)).matches("quorumvip join \\S+ --token qvw1\\S{44} --witness");
+    }
+
+    @Test
+    void theSecretAndTheCertificateThemselvesAdmitAWitness() throws IOException {
+        join(withCredentials()).succeeded();
+
+        assertThat(WitnessCertificate.read(service.witnessTls().orElseThrow())).isEqualTo(WitnessCertificate.read(tls));
+    }
+
+    @Test
+    void theTokenOfAControlPlaneIsOnlyForAWitness() {
+        Execution refused = join(printed(pod).replace(" --witness", ""));
+
+        assertThat(refused.code()).isEqualTo(2);
+        assertThat(refused.err()).contains("requires --witness");
+        assertThat(etc).doesNotExist();
     }
 
     @Test
@@ -92,7 +114,7 @@ class WitnessJoinTest {
 
     @Test
     void aDamagedCommandChangesNothing() {
-        String command = printed(pod);
+        String command = withCredentials();
         List<UnaryOperator<String>> slips = List.of(
                 text -> text.substring(0, text.length() - 200),
                 text -> text + "!",
@@ -105,6 +127,11 @@ class WitnessJoinTest {
             assertThat(refused.err()).contains("--certificate");
         });
         assertThat(etc).doesNotExist();
+    }
+
+    private String withCredentials() {
+        return "quorumvip join 192.0.2.11 --token " + SECRET + " --witness --certificate "
+                + Base64.getEncoder().encodeToString(String.join("\0", parts).getBytes(StandardCharsets.UTF_8));
     }
 
     private ConfigEdit config() throws IOException {
@@ -129,6 +156,8 @@ class WitnessJoinTest {
                 List.of(printed.substring("quorumvip join ".length()).split(" ")));
         words.add("--bind-cluster=192.0.2.31:8800");
         PretendedMachine machine = new PretendedMachine();
+        machine.secret = SECRET.getBytes(StandardCharsets.US_ASCII);
+        machine.certificate = parts;
         machine.answering.add(JoinCommand.address(words.getFirst(), InitCommand.PORT));
         return run(new JoinCommand(service, Endpoint.http(agent.hostPort()), machine), words.toArray(String[]::new));
     }

@@ -73,6 +73,12 @@ public record StartOptions(SortedMap<String, String> settings, List<String> more
         return set("--cluster-secret-file", secretFile.toString());
     }
 
+    public StartOptions withoutSecret() {
+        SortedMap<String, String> changed = new TreeMap<>(settings);
+        changed.remove("--cluster-secret-file");
+        return new StartOptions(changed, more);
+    }
+
     private StartOptions set(String option, String value) {
         SortedMap<String, String> changed = new TreeMap<>(settings);
         changed.put(option, value);

@@ -56,7 +56,7 @@ final class Replacement {
     /** From one moment to the next. */
     private record Stretch(String what, Instant from, Instant to, double waits) {}
 
-    private interface Deed {
+    interface Deed {
         void run() throws InterruptedException;
     }
 
@@ -131,6 +131,20 @@ final class Replacement {
         }
         stretches.add(timed("all was over", this::awaitSettled));
         judge("%s, %s first (%s)".formatted(next, kind.words, order), stretches, MOST_MOVES);
+    }
+
+    /** Runs a step that must cost no client a packet. */
+    void withoutLoss(String what, Deed deed) throws InterruptedException {
+        awaitSettled();
+        Stretch stretch = timed(what, deed);
+        for (Seen seen : watch.between(stretch.from(), stretch.to())) {
+            if (seen.moves() > 0
+                    || !seen.lostAt().isEmpty()
+                    || !seen.doubleAnswers().isEmpty()) {
+                report.trouble("while " + what + ", a client noticed " + seen);
+            }
+        }
+        report.say("%s", what);
     }
 
     private void stop(Node node) {
@@ -242,7 +256,8 @@ final class Replacement {
         cluster.install(node, release.launcher());
         return cluster.start(
                 node,
-                options.with("--failover-profile", profile)
+                (security.secret() ? options : options.withoutSecret())
+                        .with("--failover-profile", profile)
                         .with(security.ofAgents().toArray(String[]::new)));
     }
 

@@ -13,13 +13,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The TLS options of a run. The agents always have a cluster secret.
+ * The credentials of a run.
  *
+ * @param secret whether the agents are given a cluster secret
  * @param ofAgents options of {@code start}
  * @param ofClients options of the commands that call an agent
  */
-record Security(List<String> ofAgents, List<String> ofClients) {
-    static final Security SECRET_ONLY = new Security(List.of(), List.of());
+record Security(boolean secret, List<String> ofAgents, List<String> ofClients) {
+    static final Security SECRET_ONLY = new Security(true, List.of(), List.of());
 
     /** The commands of docs/machines/SECURITY.md. {@code $0} is a directory, {@code $1} a name for the files, {@code $2} the role. */
     private static final String ISSUE = """
@@ -38,7 +39,11 @@ record Security(List<String> ofAgents, List<String> ofClients) {
                 TlsIdentity.open(operator, Optional.empty(), InstantSource.system(), new TlsIdentity.Listener() {})) {
             cluster.askAs(identity.context(identity.trusting(TlsRole.AGENT)));
         }
-        return new Security(options(issue(cluster.directory(), TlsRole.AGENT)), options(operator));
+        return new Security(true, options(issue(cluster.directory(), TlsRole.AGENT)), options(operator));
+    }
+
+    Security withoutSecret() {
+        return new Security(false, ofAgents, ofClients);
     }
 
     boolean hasTls() {

@@ -8,7 +8,12 @@ import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.upgrade.Replacement.First;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,6 +77,47 @@ final class UpgradeRun {
         finishUpgrade(formerLevel);
         expectSame(wanted, configuration());
         expectToldThatItIsTooOld(spare());
+    }
+
+    /** A cluster that was given no secret is upgraded once, and gets one with the feature level. */
+    void runWithoutSecret() throws InterruptedException {
+        found();
+        int formerLevel = level(first()).path("newest").asInt();
+        addSpare();
+        SortedMap<String, JsonNode> wanted = configuration();
+        try (WriteLoad _ = new WriteLoad(cluster)) {
+            replacement.all(present, First.HOLDER);
+            expect(secrets().equals(Set.of("")), "an agent has a secret while a downgrade is possible");
+            replacement.withoutLoss("the cluster got a secret", () -> {
+                finishUpgrade(formerLevel);
+                expect(Cluster.await(READY, this::haveOnlyOneSecret), "the agents do not end with one secret");
+            });
+        }
+        put("/v1/members/n1/labels", "{\"labels\":{\"rack\":\"a\"}}");
+        expectSame(wanted, configuration());
+        AgentProcess stranger = rejoinWiped(spare(), present);
+        expect(
+                Cluster.await(READY, () -> stranger.output().contains("quorumvip members add")),
+                "a machine without a token was not refused: " + stranger.output());
+    }
+
+    private boolean haveOnlyOneSecret() {
+        return secrets().size() == 1
+                && cluster.nodes().stream()
+                        .allMatch(node -> cluster.agent(node).output().contains("no other secret is accepted"));
+    }
+
+    private Set<String> secrets() {
+        Set<String> all = new HashSet<>();
+        for (Node node : cluster.nodes()) {
+            Path file = cluster.dataDir(node).resolve("secrets");
+            try {
+                all.add(Files.exists(file) ? Files.readString(file) : "");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return all;
     }
 
     private boolean awaitReady(List<Node> nodes) {
@@ -226,15 +272,18 @@ final class UpgradeRun {
         return cluster.rest(asked).status().path("featureLevel");
     }
 
-    /** From now on the former release is too old. */
-    private void expectToldThatItIsTooOld(Node node) throws InterruptedException {
+    private AgentProcess rejoinWiped(Node node, Release release) throws InterruptedException {
         cluster.terminate(node);
         cluster.awaitEnd(node, READY);
         cluster.wipe(node);
         List<Node> others =
                 cluster.nodes().stream().filter(each -> !each.equals(node)).toList();
-        AgentProcess agent =
-                replacement.start(node, former, cluster.optionsAlone(node).joining(others));
+        return replacement.start(node, release, cluster.optionsAlone(node).joining(others));
+    }
+
+    /** From now on the former release is too old. */
+    private void expectToldThatItIsTooOld(Node node) throws InterruptedException {
+        AgentProcess agent = rejoinWiped(node, former);
         expect(
                 Cluster.await(READY, () -> agent.output().contains("feature level")),
                 "an agent of " + former + " was not told that it is too old: " + agent.output());

@@ -35,6 +35,9 @@ public final class UpgradeTest implements Callable<Integer> {
     @Option(names = "--tls", description = "with mutual TLS")
     private boolean tls;
 
+    @Option(names = "--no-secret", description = "one upgrade of a cluster that was given no secret")
+    private boolean noSecret;
+
     @Option(names = "--profile", description = "fast, balanced or conservative; default: ${DEFAULT-VALUE}")
     private String profile = "balanced";
 
@@ -61,9 +64,16 @@ public final class UpgradeTest implements Callable<Integer> {
                 Cluster cluster = Cluster.on(network, place);
                 Watch watch = new Watch(network, UpgradeRun.VIPS)) {
             Security security = tls ? Security.withTls(cluster) : Security.SECRET_ONLY;
-            new UpgradeRun(cluster, profile, strict, security, watch, before, now, report).run();
+            if (noSecret) {
+                new UpgradeRun(cluster, profile, strict, security.withoutSecret(), watch, before, now, report)
+                        .runWithoutSecret();
+            } else {
+                new UpgradeRun(cluster, profile, strict, security, watch, before, now, report).run();
+            }
         }
-        tryOperators(before, now, place, report);
+        if (!noSecret) {
+            tryOperators(before, now, place, report);
+        }
         if (report.passed() && directory == null) {
             Cluster.deleteTree(place);
         }

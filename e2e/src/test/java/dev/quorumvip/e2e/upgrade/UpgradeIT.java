@@ -6,6 +6,7 @@ import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.FormerRelease;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -22,14 +23,24 @@ class UpgradeIT {
 
     @Test
     void agentsOfThePreviousReleaseAreReplacedAndComeBack() {
+        upgrade();
+    }
+
+    @Test
+    void aClusterWithoutASecretGetsOne() {
+        upgrade("--no-secret");
+    }
+
+    private static void upgrade(String... options) {
         FormerRelease from = FormerRelease.previous();
         from.assumeInRepository();
-        List<String> command = List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Launcher.path().resolveSibling("upgrade-test").toString(),
                 "--as-is",
                 "--profile",
                 "conservative",
-                from.version());
+                from.version()));
+        command.addAll(List.of(options));
         Programs.Outcome upgrade = Programs.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
         System.out.println(upgrade.output());
         assertThat(upgrade.exitCode()).as(upgrade.output()).isZero();

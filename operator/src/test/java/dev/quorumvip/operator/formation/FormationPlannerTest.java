@@ -270,6 +270,7 @@ class FormationPlannerTest {
                         Samples.BALANCED,
                         null,
                         null,
+                        null,
                         null));
     }
 

@@ -156,7 +156,16 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             ClusterStanding plain = Samples.standing(
                     number, cluster, cluster == null ? MembershipState.UNFORMED : MembershipState.MEMBER, leader);
             return new ClusterStanding(
-                    plain.node(), cluster, plain.state(), quorum(), plain.leader(), plain.timing(), 5, null, null);
+                    plain.node(),
+                    cluster,
+                    plain.state(),
+                    quorum(),
+                    plain.leader(),
+                    plain.timing(),
+                    5,
+                    null,
+                    null,
+                    null);
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.provider.Provider;
@@ -42,7 +43,8 @@ import org.slf4j.event.Level;
  * @param foundingVips the initial VIPs of a cluster that this agent founds
  * @param hooks the programs to run when this machine acquires or loses a VIP, by VIP name
  * @param provider the program for VIPs with {@code advertise: provider}; without one, this machine cannot hold such VIPs
- * @param clusterSecret the secret shared by the cluster's agents; without one, anyone can impersonate an agent
+ * @param clusterSecret the secret shared by the cluster's agents; without one, the agent generates it or gets it from a member
+ * @param token an expiring token, for which a member hands out the secret; empty if {@code clusterSecret} is present
  * @param tls the paths of this agent's certificate, key and CA; empty for plaintext REST and Raft
  * @param failoverProfile the profile that {@code timing} is based on
  * @param timing the lease duration and renewal interval, from the profile or set individually
@@ -73,6 +75,7 @@ public record AgentConfig(
         SortedMap<String, Hook> hooks,
         Optional<Provider> provider,
         Optional<ClusterSecret> clusterSecret,
+        Optional<JoinToken> token,
         Optional<TlsFiles> tls,
         FailoverProfile failoverProfile,
         LeaseTiming timing,

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.files.SmallFile;
@@ -10,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes that all agents of a cluster share. They never appear in a log or message. */
@@ -21,6 +25,9 @@ public final class ClusterSecret {
 
     /** No secret is longer; a larger file is the wrong file. */
     public static final int MAX_BYTES = 4096;
+
+    /** More than the 128 bits that a secret needs. A multiple of three needs no padding in Base64. */
+    private static final int GENERATED_BYTES = 24;
 
     private final byte[] bytes;
     private final @Nullable Path file;
@@ -71,6 +78,25 @@ public final class ClusterSecret {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + " " + e.getMessage(), e);
         }
+    }
+
+    /** A new secret, as text that neither a shell nor an option parser interprets. */
+    public static ClusterSecret generate() {
+        byte[] bytes = new byte[GENERATED_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return new ClusterSecret(Base64.getUrlEncoder()
+                .encodeToString(bytes)
+                .replaceFirst("^-", "_")
+                .getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * The expiring token that was given in place of a secret, if this is one.
+     *
+     * @throws IllegalArgumentException if it is a damaged token
+     */
+    public Optional<JoinToken> asToken() {
+        return JoinToken.parse(new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
     /** In ISO 8859-1 every byte is a character, and stays what it is. */

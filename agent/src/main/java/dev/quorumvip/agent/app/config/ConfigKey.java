@@ -59,7 +59,11 @@ public enum ConfigKey {
             "Allow health checks to run any program. Anyone who can define a VIP can then run programs as the agent's user. It is safer to list the permitted commands under allowed-check-commands in the configuration file. Default: false"),
     CLUSTER_SECRET_FILE(
             "FILE",
-            "File that contains the secret shared by all agents of the cluster. The secret must be at least 16 bytes long. Leading and trailing white space is ignored. Without a secret, anyone who can reach the cluster port can take over the VIPs."),
+            "File that contains the secret shared by all agents of the cluster. The secret must be at least 16 bytes long. Leading and trailing white space is ignored. Without this option, the founder generates a secret. The other agents get it while the cluster is being founded, or later with --token."),
+    TOKEN(
+            "TOKEN",
+            "Token that admits this agent to an existing cluster, as 'quorumvip members add' prints it. The agent exchanges the token for the cluster secret, which it keeps in its data directory. The secret itself also works as a token."),
+    TOKEN_FILE("FILE", "File that contains the token, instead of --token."),
     TLS_CERT_FILE(
             "FILE",
             "PEM file with this agent's certificate. The certificate must be issued for the DNS name agent.quorumvip. To enable TLS for REST and Raft traffic, set this option, --tls-key-file and --tls-ca-file. The agent reloads the three files when they change."),

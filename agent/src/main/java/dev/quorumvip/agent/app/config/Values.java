@@ -60,7 +60,7 @@ final class Values {
         Duration downgradeWindow =
                 reader.one(ConfigKey.DOWNGRADE_WINDOW, DurationText::parse, LevelWatch.DEFAULT_DOWNGRADE_WINDOW);
         AllowedCommands allowedCommands = allowedCommands(reader);
-        Optional<ClusterSecret> secret = clusterSecret(reader);
+        SecretRules admission = SecretRules.read(reader, dataDir);
         Optional<TlsFiles> tls = TlsRules.read(reader);
         KernelFenceMode kernelFence = reader.word(ConfigKey.KERNEL_FENCE, KernelFenceMode.AUTO);
         List<Integer> bgpPorts = reader.list(ConfigKey.BGP_PORTS, AddressSyntax::port);
@@ -98,7 +98,8 @@ final class Values {
                                 reader.yaml().vips(),
                                 reader.yaml().hooks(),
                                 reader.yaml().provider(),
-                                secret,
+                                admission.secret(),
+                                admission.token(),
                                 tls,
                                 profile.orElseThrow(),
                                 timing.orElseThrow(),
@@ -163,31 +164,5 @@ final class Values {
             }
         }
         return labels;
-    }
-
-    private static Optional<ClusterSecret> clusterSecret(SettingReader reader) {
-        ConfigKey key = ConfigKey.CLUSTER_SECRET_FILE;
-        if (!reader.isGiven(key)) {
-            reader.warn(
-                    key,
-                    "is not set, so anyone who can reach this agent's cluster port can take over its VIPs. "
-                            + "Configure the same secret on every agent with "
-                            + key.flag());
-            return Optional.empty();
-        }
-        return reader.one(key, text -> {
-            Path file = ValueSyntax.path(text);
-            ClusterSecret secret = ClusterSecret.read(file);
-            reader.checkSecrecy(key, text);
-            if (ClusterSecret.hasMoreBytesThanLetters(file)) {
-                reader.warn(
-                        key,
-                        text
-                                + " is saved as UTF-16 or with a byte-order mark, which changes the secret. "
-                                + "Agents whose secret file is plain text will ignore this agent. "
-                                + "Save the file as plain text on every node");
-            }
-            return secret;
-        });
     }
 }

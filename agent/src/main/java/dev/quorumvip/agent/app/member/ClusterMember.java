@@ -344,6 +344,11 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     @Override
+    public ClusterState newestState() {
+        return states.newest().state();
+    }
+
+    @Override
     public void knock(Message.Join join) {
         joins.handle(join);
     }

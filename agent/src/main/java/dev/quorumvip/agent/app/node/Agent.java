@@ -260,8 +260,18 @@ public final class Agent implements AutoCloseable {
             Assembly assembly = new Assembly(host, memberSettings());
             announcer = assembly.parts().announcer();
             NodeLifecycle home = new NodeLifecycle(
-                    assembly, setup(health, datagrams, port), config, consensus, data, disk, random, port, faults);
+                    assembly,
+                    setup(health, datagrams, port),
+                    config,
+                    consensus,
+                    data,
+                    disk,
+                    random,
+                    port,
+                    keyring,
+                    faults);
             Node started = home.node();
+            datagrams.onUnreadable(home::unreadable);
             started.lifecycle().resume();
             node = started;
             running = Optional.of(assembly);
@@ -422,7 +432,6 @@ public final class Agent implements AutoCloseable {
                 config.nodeName(),
                 startedAt,
                 config.failoverProfile(),
-                config.clusterSecret().isPresent(),
                 config.restIsOpen(),
                 live::checkPolicy,
                 health::report,

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -17,6 +18,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
+import dev.quorumvip.agent.quorum.secret.SecretHost;
 import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
@@ -51,6 +53,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +76,8 @@ final class NodeLifecycle implements NodeHost {
     private final NewestDefinitions newest;
     private final SurveyProbes probes;
 
+    private final MachineSecrets secrets;
+    private final AtomicBoolean tellingUnreadable = new AtomicBoolean();
     private final Node node;
     private final RaftPeerSupervisor raft;
     private final CompletableFuture<Void> restart = new CompletableFuture<>();
@@ -86,6 +91,7 @@ final class NodeLifecycle implements NodeHost {
             DiskLatency disk,
             RandomGenerator random,
             ClusterPort port,
+            Keyring keyring,
             FaultHandler faults) {
         this.parts = assembly.parts();
         this.config = config;
@@ -95,6 +101,15 @@ final class NodeLifecycle implements NodeHost {
         this.newest = new NewestDefinitions(
                 parts.self(), data.raftDirectory(), data::savedDefinitions, singleThread("definitions"));
         this.probes = new MachineProbes(config.bindCluster(), setup, loop);
+        this.secrets = new MachineSecrets(
+                config,
+                parts.self(),
+                keyring,
+                loop,
+                parts.wallClock(),
+                this::write,
+                () -> node().lifecycle().secret());
+        port.handOutFrom(secrets);
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
         this.node = new Node(assembly, settings, setup, random, this);
@@ -210,9 +225,13 @@ final class NodeLifecycle implements NodeHost {
     }
 
     private <T> void write(DurableRecord<T> file, T record, Runnable then) {
+        write(() -> file.write(record), then);
+    }
+
+    private void write(Runnable change, Runnable then) {
         writer.execute(() -> {
             try {
-                WaitingWrite.run(data.path(), loop::running, () -> file.write(record));
+                WaitingWrite.run(data.path(), loop::running, change::run);
                 loop.deliver(then);
             } catch (StorageException e) {
                 if (loop.running()) {
@@ -278,6 +297,26 @@ final class NodeLifecycle implements NodeHost {
     @Override
     public SurveyProbes probes() {
         return probes;
+    }
+
+    @Override
+    public SecretHost secrets() {
+        return secrets;
+    }
+
+    @Override
+    public boolean hasLog() {
+        return Files.exists(data.raftDirectory());
+    }
+
+    /** Any thread may call it. One report waits for the loop at most, because anybody can send such datagrams. */
+    void unreadable(ClusterAddress from) {
+        if (!secrets.isGiven() && tellingUnreadable.compareAndSet(false, true)) {
+            loop.deliver(() -> {
+                tellingUnreadable.set(false);
+                node.lifecycle().secret().unreadable(from);
+            });
+        }
     }
 
     @Override

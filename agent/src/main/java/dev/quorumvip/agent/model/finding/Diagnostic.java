@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.finding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.PeerState;
+import dev.quorumvip.agent.model.cluster.SecretAnswer;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
@@ -45,6 +46,9 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     /** @param lastAnswer the text of a member's last answer */
     record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer)
             implements OfCluster {}
+
+    /** The member does not hand the cluster secret to this node. */
+    record SecretWithheld(ClusterAddress member, SecretAnswer answer) implements OfCluster {}
 
     /** The agent belongs to no cluster, and no other finding says why. */
     record OutsideCluster(String node, MembershipState state) implements OfCluster {}

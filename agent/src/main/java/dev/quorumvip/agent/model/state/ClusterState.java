@@ -34,6 +34,7 @@ import java.util.function.Consumer;
  * @param lastDefinition the number of the newest definition of a VIP, 0 for none
  * @param lastGrant the number of the newest assignment, 0 for none
  * @param raisedLevel the feature level, once it is above the first
+ * @param founding who gets the secret without a token; empty if nobody does
  */
 public record ClusterState(
         Optional<UUID> clusterId,
@@ -47,7 +48,8 @@ public record ClusterState(
         int keptEven,
         long lastDefinition,
         long lastGrant,
-        @LeftOutWhenEmpty Optional<FeatureLevel> raisedLevel) {
+        @LeftOutWhenEmpty Optional<FeatureLevel> raisedLevel,
+        @LeftOutWhenEmpty Optional<FoundingWindow> founding) {
 
     public ClusterState {
         members = Collections.unmodifiableSortedMap(members);
@@ -69,6 +71,7 @@ public record ClusterState(
                 0,
                 0,
                 0,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -105,11 +108,21 @@ public record ClusterState(
 
     /** Applies one command. A refused command leaves the state unchanged. */
     public Applied apply(Command command) {
+        Applied applied = decide(command);
+        return applied.state().founding().isEmpty()
+                ? applied
+                : new Applied(FoundingWindow.follow(this, applied.state()), applied.outcome());
+    }
+
+    private Applied decide(Command command) {
         return switch (command) {
             case Command.Found c -> found(c);
             case Command c when !founded() -> refuse(RefusalCause.NOT_FOUNDED);
             case Command c when !mayApply(c) -> refuse(RefusalCause.LEVEL_TOO_LOW);
             case Command.RaiseLevel c -> raise(c);
+            case Command.HandOutSecret c -> FoundingWindow.handOut(this, c);
+            case Command.TimeFounding c -> FoundingWindow.time(this, c);
+            case Command.EndFounding _ -> accept(withFounding(Optional.empty()));
             case Command.AddMember c -> MembershipRules.add(this, c);
             case Command.SucceedMember c -> MembershipRules.succeed(this, c);
             case Command.StartRemoval c -> MembershipRules.startRemoval(this, c);
@@ -204,6 +217,7 @@ public record ClusterState(
                 copy.raisedLevel = Optional.of(ReplayRules.RECOVERED);
             });
             c.level().ifPresent(level -> copy.raisedLevel = Optional.of(level));
+            copy.founding = c.handsOutTo().map(FoundingWindow::of);
         }));
     }
 
@@ -248,6 +262,10 @@ public record ClusterState(
             copy.voters = Optional.of(nextVoters);
             copy.settling = nextSettling;
         });
+    }
+
+    ClusterState withFounding(Optional<FoundingWindow> next) {
+        return with(copy -> copy.founding = next);
     }
 
     ClusterState withReconfiguration(ReconfigurationEpoch next) {
@@ -337,6 +355,7 @@ public record ClusterState(
         private long lastDefinition;
         private long lastGrant;
         private Optional<FeatureLevel> raisedLevel;
+        private Optional<FoundingWindow> founding;
 
         Copy(ClusterState from) {
             this.clusterId = from.clusterId;
@@ -351,6 +370,7 @@ public record ClusterState(
             this.lastDefinition = from.lastDefinition;
             this.lastGrant = from.lastGrant;
             this.raisedLevel = from.raisedLevel;
+            this.founding = from.founding;
         }
 
         ClusterState done() {
@@ -366,7 +386,8 @@ public record ClusterState(
                     keptEven,
                     lastDefinition,
                     lastGrant,
-                    raisedLevel);
+                    raisedLevel,
+                    founding);
         }
     }
 }

@@ -39,6 +39,7 @@ public sealed interface Command {
      * @param numbersAbove after a recovery: all grants and definitions get higher numbers than this
      * @param level the feature level that the cluster starts at. A recovered cluster has none here, because it keeps the level
      *     of the lost one
+     * @param handsOutTo opens a {@link FoundingWindow} for these addresses, or for any machine if the list is empty
      */
     record Found(
             UUID clusterId,
@@ -46,8 +47,20 @@ public sealed interface Command {
             String name,
             ClusterAddress address,
             @LeftOutWhenEmpty Optional<Long> numbersAbove,
-            @LeftOutWhenEmpty Optional<FeatureLevel> level)
+            @LeftOutWhenEmpty Optional<FeatureLevel> level,
+            @LeftOutWhenEmpty Optional<List<ClusterAddress>> handsOutTo)
             implements Command {
+
+        /** Founds a cluster that hands its secret to nobody without a token. */
+        public Found(
+                UUID clusterId,
+                NodeId founder,
+                String name,
+                ClusterAddress address,
+                Optional<Long> numbersAbove,
+                Optional<FeatureLevel> level) {
+            this(clusterId, founder, name, address, numbersAbove, level, Optional.empty());
+        }
         /** Founds a new cluster, at the newest level. */
         public Found(UUID clusterId, NodeId founder, String name, ClusterAddress address) {
             this(clusterId, founder, name, address, Optional.empty(), Optional.of(FeatureLevel.NEWEST));
@@ -56,6 +69,33 @@ public sealed interface Command {
         @Override
         public FeatureLevel neededLevel() {
             return level.orElse(FeatureLevel.BASE);
+        }
+    }
+
+    /** A node gets the cluster secret without a token. It is refused unless the {@link FoundingWindow} admits the node. */
+    record HandOutSecret(NodeId node, ClusterAddress address) implements Command {
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
+    /** Records since when there has been no new member. Only {@code node} compares that time with its own clock. */
+    record TimeFounding(NodeId node, long atEpochMillis) implements Command {
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
+    /** Ends the {@link FoundingWindow}. */
+    record EndFounding() implements Command {
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
         }
     }
 

@@ -59,6 +59,7 @@ public final class LoopControlPlane extends AgentControlPlane {
     private final AgentLoop loop;
     private final LoopRecoveryPlane recovery;
     private final NodeStatusReport report;
+    private final Path dataDirectory;
 
     private final LeaderViews views;
     private final Supplier<HealthReport> health;
@@ -79,6 +80,7 @@ public final class LoopControlPlane extends AgentControlPlane {
             Waiter waiter) {
         super(parts.consensus(), parts.timing(), waiter);
         this.loop = parts.loop();
+        this.dataDirectory = dataDirectory;
         this.recovery = new LoopRecoveryPlane(parts, lifecycle.recovery(), dataDirectory, waiter);
         this.report = report;
         this.health = health;
@@ -102,7 +104,7 @@ public final class LoopControlPlane extends AgentControlPlane {
 
     @Override
     public ClusterStanding standing() {
-        return answer(report::standing);
+        return answer(() -> report.standing(dataDirectory.toString()));
     }
 
     private <T> T answer(Supplier<T> question) {

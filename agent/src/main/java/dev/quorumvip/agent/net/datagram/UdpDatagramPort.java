@@ -80,6 +80,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private final RepeatLimit dropLines = new RepeatLimit(System::nanoTime);
     private final PeerProblems problems;
     private long nextNoticeNanos;
+    private volatile Consumer<ClusterAddress> unreadable = _ -> {};
 
     /**
      * @param bind the cluster address of this node
@@ -147,6 +148,11 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
+    }
+
+    /** Sets who is told of each datagram with a different secret, on the receiving thread. */
+    public void onUnreadable(Consumer<ClusterAddress> sender) {
+        unreadable = sender;
     }
 
     /** The machines that use a different secret. */
@@ -294,6 +300,9 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private void otherSecret(InetSocketAddress from, int length, long now) {
         problems.report(from.getAddress(), new MachineDiagnostic.OtherSecret(from.getAddress()));
         opener.keys().refusedBy(from.getAddress());
+        if (from.getPort() > 0) {
+            unreadable.accept(new ClusterAddress(from.getAddress(), from.getPort()));
+        }
         Open sockets = open;
         if (sockets != null && length > DatagramHeader.MIN_DATAGRAM_BYTES && now - nextNoticeNanos >= 0) {
             nextNoticeNanos = now + NOTICE_EACH.toNanos();

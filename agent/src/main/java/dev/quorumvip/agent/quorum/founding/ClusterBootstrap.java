@@ -57,6 +57,9 @@ public final class ClusterBootstrap {
 
         /** A cluster has accepted this node. Returns false if this node belongs to another cluster and must keep asking. */
         boolean joined(UUID clusterId, VoterSet voters);
+
+        /** Whether a founding may proceed now. It may not while a cluster may exist whose datagrams this node cannot read. */
+        boolean mayFound();
     }
 
     private final NodeId self;
@@ -144,12 +147,19 @@ public final class ClusterBootstrap {
     /** Founds a single-node cluster, unless an existing cluster knows this address. */
     public void foundAlone(UUID clusterId) {
         state = MembershipState.FORMING;
-        loop.after(LISTEN, () -> {
-            if (!done && contacts.isEmpty()) {
-                done = true;
-                owner.found(clusterId);
-            }
-        });
+        loop.after(LISTEN, () -> foundIfAlone(clusterId));
+    }
+
+    private void foundIfAlone(UUID clusterId) {
+        if (done || !contacts.isEmpty()) {
+            return;
+        }
+        if (owner.mayFound()) {
+            done = true;
+            owner.found(clusterId);
+        } else {
+            loop.after(FOUNDING_TICK, () -> foundIfAlone(clusterId));
+        }
     }
 
     /** Asks members to accept this node. This is also used after a restart, to learn the current voters. */
@@ -188,7 +198,11 @@ public final class ClusterBootstrap {
         }
     }
 
-    private void heardCluster(List<ClusterAddress> members) {
+    /** These agents are members of a cluster, so this node joins it instead of founding one. */
+    public void heardCluster(List<ClusterAddress> members) {
+        if (done) {
+            return;
+        }
         if (members.stream().anyMatch(member -> !member.equals(address) && !contacts.contains(member))) {
             LOG.atInfo().addKeyValue("members", members).log("a cluster already exists: asking to join it");
         }
@@ -237,13 +251,15 @@ public final class ClusterBootstrap {
 
     private void tickFounding() {
         if (founding != null && !done) {
-            step(new FoundingEvent.Tick());
+            if (owner.mayFound()) {
+                step(new FoundingEvent.Tick());
+            }
             loop.after(FOUNDING_TICK, this::tickFounding);
         }
     }
 
     private void founding(NodeId sender, ClusterAddress from, Message.Founding message) {
-        if (founding != null) {
+        if (founding != null && owner.mayFound()) {
             step(new FoundingEvent.Received(from, sender, message));
         }
     }

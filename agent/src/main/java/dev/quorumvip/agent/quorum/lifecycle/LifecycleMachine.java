@@ -76,6 +76,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private final InstructionHandler instructions;
     private final NodeRecovery recovery;
     private final UpgradeGate gate;
+    private final NodeSecret secret;
     private final PeerStates peers = new PeerStates();
     private final StartGate startGate;
     private final RollbackRecovery rollbackRecovery;
@@ -84,6 +85,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private @Nullable Membership membership;
     private volatile @Nullable M cluster;
     private Optional<VoterSet> votersHeard = Optional.empty();
+    private List<ClusterAddress> initialPeers;
     private boolean removed;
     private boolean stopping;
     private boolean raftRuns;
@@ -112,19 +114,24 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                 parts.outbox(),
                 parts.journal(),
                 this);
+        this.secret = new NodeSecret(parts, host.secrets(), this::isNew, at -> joining.heardCluster(List.of(at)));
+        this.initialPeers = host.instruction()
+                .filter(Instruction.Found.class::isInstance)
+                .map(Instruction::addresses)
+                .orElse(config.initialPeers());
         this.instructions = new InstructionHandler(
                 address, config.awaitFounding(), host.instruction(), parts.journal(), new InstructionHandler.Way() {
                     @Override
                     public void found(List<ClusterAddress> peers) {
                         if (!stopping) {
-                            joining.foundWithPeers(founding(peers));
+                            foundWith(peers);
                         }
                     }
 
                     @Override
                     public void join(List<ClusterAddress> members) {
                         if (!stopping) {
-                            joining.join(members);
+                            join(members);
                         }
                     }
                 });
@@ -165,6 +172,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         // Only the first peer of the founder initializes a log. Its record names no other members until there are other
         // voters.
         boolean founds = now.raftIncarnation() == 1 && now.contacts().equals(List.of(address.toString()));
+        if (founds && secret.mustGenerate() && !host.hasLog() && !recovery.isRecovered(now.clusterId())) {
+            // Only now, because a founder without its membership record must still understand the initial peers.
+            secret.generate(() -> startRaft(now));
+            return;
+        }
         raftRuns = false;
         host.startPeer(now, founds, () -> {
             raftRuns = true;
@@ -185,7 +197,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                 config.name(),
                 address,
                 recovery.numberFloor(),
-                recovered ? Optional.empty() : Optional.of(FeatureLevel.NEWEST));
+                recovered ? Optional.empty() : Optional.of(FeatureLevel.NEWEST),
+                recovered ? Optional.empty() : secret.handsOutTo(initialPeers));
         new FirstEntries(loop, parts.consensus(), found, recovered ? new TreeMap<>() : config.foundingVips()).propose();
     }
 
@@ -205,22 +218,52 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             gate.await(known.clusterId(), contacts(known));
             watchRollbacks(known).resume(contacts(known));
             lookForVoters(contacts(known));
+            secret.seek(contacts(known));
         } else if (recovery.pending().isPresent()) {
-            joining.join(List.of(
-                    recovery.protocol().record().orElseThrow().successor().founder()));
+            join(List.of(recovery.protocol().record().orElseThrow().successor().founder()));
         } else if (predecessorsRollback().isPresent()) {
             RollbackRecord rollback = predecessorsRollback().get();
-            joining.join(rollback.contacts());
+            join(rollback.contacts());
             reportUntilAdmitted(rollback);
         } else if (config.awaitFounding()) {
             instructions.resume();
         } else if (!config.initialPeers().isEmpty()) {
-            joining.foundWithPeers(founding(config.initialPeers()));
+            foundWith(config.initialPeers());
         } else if (!config.join().isEmpty()) {
-            joining.join(config.join());
+            join(config.join());
         } else {
+            secret.seek(List.of());
             joining.foundAlone(host.newClusterId());
         }
+    }
+
+    private void join(List<ClusterAddress> members) {
+        secret.seek(members);
+        joining.join(members);
+    }
+
+    /** Restores this node's earlier promises. */
+    private void foundWith(List<ClusterAddress> peers) {
+        initialPeers = peers;
+        secret.seek(peers);
+        joining.foundWithPeers(new FoundingMachine(parts.self(), address, peers, host.foundingPromise(), random));
+    }
+
+    @Override
+    public boolean mayFound() {
+        return !secret.forbidsFounding();
+    }
+
+    /** Whether this node is in no cluster, and did not leave one by a recovery or a rollback. */
+    private boolean isNew() {
+        return membership == null
+                && !stopping
+                && recovery.pending().isEmpty()
+                && predecessorsRollback().isEmpty();
+    }
+
+    public NodeSecret secret() {
+        return secret;
     }
 
     private RollbackWatch watchRollbacks(Membership known) {
@@ -239,11 +282,6 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             parts.outbox().send(rollback.contacts().getFirst(), new Message.Recovery.RolledBack(rollback.clusterId()));
             loop.after(REPORT_AGAIN, () -> reportUntilAdmitted(rollback));
         }
-    }
-
-    /** Creates the state machine for founding a cluster with these peers, restoring this node's earlier promises. */
-    private FoundingMachine founding(List<ClusterAddress> peers) {
-        return new FoundingMachine(parts.self(), address, peers, host.foundingPromise(), random);
     }
 
     /** See {@link InstructionHandler#instruct}. */
@@ -267,6 +305,9 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     public void received(NodeId sender, ClusterAddress from, Message message) {
+        if (membership == null && secret.awaitsRedemption()) {
+            return;
+        }
         if (rollbacks != null && !removed && !sender.equals(parts.self())) {
             rollbacks.received(sender, from, message);
         }
@@ -480,7 +521,9 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         } else if (!startGate.awaited().isEmpty()) {
             return Optional.of(Diagnostic.Awaits.MEMBERS);
         }
-        return Optional.of(foundingDelay().isPresent() ? Diagnostic.Awaits.OLD_LEASES : joining.waitingFor());
+        return foundingDelay().isPresent()
+                ? Optional.of(Diagnostic.Awaits.OLD_LEASES)
+                : secret.obstacle().or(() -> Optional.of(joining.waitingFor()));
     }
 
     public Optional<M> cluster() {
@@ -564,6 +607,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
         inside.start();
         wiring.admitted();
+        secret.admitted(inside);
         consensusMoved();
         watchOwnName();
     }

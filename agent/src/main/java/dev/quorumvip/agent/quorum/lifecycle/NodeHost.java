@@ -9,6 +9,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RollbackRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.quorum.recovery.SurveyProbes;
+import dev.quorumvip.agent.quorum.secret.SecretHost;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import java.util.Optional;
 import java.util.UUID;
@@ -73,6 +74,11 @@ public interface NodeHost {
     boolean raftPortsAreOpen();
 
     SurveyProbes probes();
+
+    SecretHost secrets();
+
+    /** Whether a Raft peer of this node has ever created a log. */
+    boolean hasLog();
 
     UUID newClusterId();
 

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,6 +41,9 @@ public interface RunningMember {
     void consensusMoved();
 
     SessionClient session();
+
+    /** The newest replicated state that this member knows, from its replica or from the leader. */
+    ClusterState newestState();
 
     /** The feature level that every member supports, as far as this node knows. */
     FeatureLevel level();

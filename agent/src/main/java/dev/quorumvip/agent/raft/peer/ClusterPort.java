@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.raft.peer;
 
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.raft.transport.HandOutServer;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.raft.transport.SecretKeys;
 import dev.quorumvip.tls.TlsIdentity;
@@ -38,6 +39,11 @@ public final class ClusterPort {
 
     Path raftDirectory() {
         return raftDirectory;
+    }
+
+    /** See {@link PortSecurity#handOutFrom}. */
+    public void handOutFrom(HandOutServer.Source source) {
+        security.handOutFrom(source);
     }
 
     /** Which machines are refused. */

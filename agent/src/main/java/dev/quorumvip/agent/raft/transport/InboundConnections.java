@@ -208,7 +208,12 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
             ByteBuf bytes = (ByteBuf) message;
             PendingWriteQueue settings = held;
             if (settings != null && bytes.isReadable() && !aborted) {
-                choose(context, bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE);
+                byte first = bytes.getByte(bytes.readerIndex());
+                if (first == HandOut.FIRST_BYTE && security.handOut().isPresent()) {
+                    handOut(context, security.handOut().get(), bytes);
+                    return;
+                }
+                choose(context, first == TLS_HANDSHAKE);
                 if (aborted) {
                     bytes.release();
                     return;
@@ -225,6 +230,18 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
             } else {
                 context.fireChannelRead(bytes);
             }
+        }
+
+        /** gRPC sees nothing of this connection but its end. */
+        private void handOut(ChannelHandlerContext context, HandOutServer.Source source, ByteBuf first) {
+            Runnable requested = () -> {
+                handshake.cancel(false);
+                Future<?> limit = refuseAfter(HandOut.LIMIT, "no decision about the cluster secret");
+                var _ = channel.closeFuture().addListener(_ -> limit.cancel(false));
+            };
+            context.pipeline()
+                    .addFirst(new HandOutServer(source, peer.getAddress(), requested))
+                    .fireChannelRead(first);
         }
 
         private void choose(ChannelHandlerContext context, boolean tls) {

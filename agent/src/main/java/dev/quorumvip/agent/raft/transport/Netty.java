@@ -46,8 +46,8 @@ final class Netty {
         System.setProperty(LIBRARIES + "netty.machineId", "02:00:00:00:00:00");
     }
 
-    /** The one thread for all connections. Nothing that runs on it may block. */
-    static final EventLoop LOOP = new NioEventLoopGroup(1, daemon("raft-io")).next();
+    /** The one thread for all of Raft's connections. Nothing that runs on it may block. */
+    static final EventLoop LOOP = loop("raft-io");
 
     private Netty() {}
 
@@ -73,6 +73,10 @@ final class Netty {
                 .directExecutor();
         keepAlive().forEach(builder::withOption);
         return builder;
+    }
+
+    static EventLoop loop(String name) {
+        return new NioEventLoopGroup(1, daemon(name)).next();
     }
 
     static ThreadFactory daemon(String name) {

@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 /** Which connections an agent makes and accepts on the cluster port. Safe for use by several threads. */
 public final class PortSecurity {
     /** Handshakes take milliseconds of CPU time each, for which established connections must not wait. */
-    private static final Executor HANDSHAKES = new ThreadPoolExecutor(
+    static final Executor HANDSHAKES = new ThreadPoolExecutor(
             0,
             1,
             5,
@@ -34,6 +34,7 @@ public final class PortSecurity {
     private final PortKeys keys;
     private final Function<Diagnostic, String> wording;
     private final PeerProblems problems = new PeerProblems(System::nanoTime);
+    private volatile Optional<HandOutServer.Source> handOut = Optional.empty();
 
     private PortSecurity(PortKeys keys, Function<Diagnostic, String> wording) {
         this.keys = keys;
@@ -61,6 +62,15 @@ public final class PortSecurity {
         return new PortSecurity(keys, sentences);
     }
 
+    /** From now on the port also answers requests for the cluster secret. */
+    public void handOutFrom(HandOutServer.Source source) {
+        handOut = Optional.of(source);
+    }
+
+    Optional<HandOutServer.Source> handOut() {
+        return handOut;
+    }
+
     /** Whether clients with TLS, or those without it, are served. */
     boolean accepts(boolean tls) {
         return keys.accepts(tls);
@@ -82,13 +92,17 @@ public final class PortSecurity {
     }
 
     private static SslHandler handler(SSLEngine engine, boolean client) {
+        return handler(engine, client, HANDSHAKES);
+    }
+
+    static SslHandler handler(SSLEngine engine, boolean client, Executor handshakes) {
         engine.setUseClientMode(client);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {TlsIdentity.PROTOCOL});
         parameters.setNeedClientAuth(true);
         parameters.setApplicationProtocols(new String[] {"h2"}); // RFC 9113 §3.2
         engine.setSSLParameters(parameters);
-        SslHandler handler = new SslHandler(engine, HANDSHAKES);
+        SslHandler handler = new SslHandler(engine, handshakes);
         handler.setHandshakeTimeoutMillis(Netty.HANDSHAKE.toMillis());
         return handler;
     }

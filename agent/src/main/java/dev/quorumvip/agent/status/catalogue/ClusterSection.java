@@ -58,6 +58,20 @@ final class ClusterSection {
                         answer.isPresent()
                                 ? "if this persists, fix what the last answer reports. The agent keeps asking"
                                 : CHECK_OTHERS);
+            case Diagnostic.SecretWithheld(var member, var answer) ->
+                answer.isRefusal()
+                        ? noCluster(
+                                "was refused by the cluster at " + member + ", because "
+                                        + switch (answer) {
+                                            case TOKEN_EXPIRED -> "its token has expired";
+                                            case TOKEN_INVALID -> "its token is not valid for that cluster";
+                                            default -> "it has neither a token nor the cluster secret";
+                                        },
+                                "run 'quorumvip members add' on a member, and start this agent with the --token that it prints")
+                        : noCluster(
+                                "cannot get the cluster secret from " + member,
+                                "open TCP port " + member.port()
+                                        + " on that machine. If it runs 0.5.0, give this agent the secret with cluster-secret-file");
             case Diagnostic.OutsideCluster(var node, var state) ->
                 FindingCode.NO_CLUSTER
                         .of(
@@ -185,7 +199,7 @@ final class ClusterSection {
     static String advice(Outage outage) {
         return switch (outage.kind()) {
             case OTHER_SECRET ->
-                "give all agents the same secret with cluster-secret-file. If the secret was changed while this machine was off, copy it here and restart the agent. Stop any agent that must not return, and wait 30 s";
+                "give all agents the same secret with cluster-secret-file. If the secret was changed while this machine was off, copy it here and restart the agent. An agent that has lost its data needs a token from 'quorumvip members add'. Stop any agent that must not return, and wait 30 s";
             case TCP_ONLY ->
                 "open the cluster port for UDP in both directions, and check that those agents do not hang. Stop any agent that must not return";
             case ADDRESS_LOST ->

@@ -124,7 +124,7 @@ final class MachineSection {
                 FindingCode.CLUSTER_PORT.of(
                         "the agent at " + peer.getHostAddress()
                                 + " has another cluster secret, so its messages are ignored",
-                        "configure the same secret on all agents with cluster-secret-file");
+                        "configure the same secret on all agents with cluster-secret-file. To admit a new machine, run 'quorumvip members add'");
             case MachineDiagnostic.FormerSecretAccepted(var lacking) ->
                 lacking.isEmpty()
                         ? FindingCode.SECRET_ROTATION.of(
@@ -195,7 +195,7 @@ final class MachineSection {
             case Plain.NO_CLUSTER_SECRET ->
                 FindingCode.NO_CLUSTER_SECRET.of(
                         "there is no cluster secret, so anyone who can reach the cluster port can change the cluster",
-                        "configure the same secret on every node with --cluster-secret-file");
+                        "finish the upgrade. At feature level 6, the cluster generates a secret as soon as all members run. If the other members have one, start this agent with a token from 'quorumvip members add'");
             case Plain.REST_OPEN ->
                 FindingCode.REST_OPEN.of(
                         "anyone who can reach the REST port, including every local user, can change the cluster",

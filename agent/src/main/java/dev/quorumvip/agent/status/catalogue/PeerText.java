@@ -36,7 +36,9 @@ public final class PeerText {
                 "run 'quorumvip status' on " + member + " to see why the new node has not replaced the member" + remove;
             case OTHER_CLUSTER, REMOVED ->
                 "to bring " + member + " back, stop its agent, run 'quorumvip reset' there, and join again" + remove;
-            case OTHER_SECRET -> "give " + member + " this cluster's secret with cluster-secret-file";
+            case OTHER_SECRET ->
+                "give " + member
+                        + " a token from 'quorumvip members add', or this cluster's secret with cluster-secret-file";
         };
     }
 

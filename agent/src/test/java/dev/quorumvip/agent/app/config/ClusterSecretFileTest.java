@@ -2,6 +2,7 @@ package dev.quorumvip.agent.app.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.raft.transport.JoinToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,6 +97,54 @@ class ClusterSecretFileTest {
         assertThat(fixture().load().toString())
                 .contains("ClusterSecret[16 bytes]")
                 .doesNotContain("0123456789abcdef");
+    }
+
+    @Test
+    void eachSettingTakesATokenOrTheSecret() throws IOException {
+        ClusterSecret secret = ClusterSecret.generate();
+        JoinToken token = JoinToken.of(secret.bytes(), new JoinToken.Terms(1, false));
+        for (ConfigKey key : List.of(ConfigKey.TOKEN, ConfigKey.TOKEN_FILE, ConfigKey.CLUSTER_SECRET_FILE)) {
+            AgentConfig expiring = joining(key, token.text()).load();
+            assertThat(expiring.token()).contains(token);
+            assertThat(expiring.clusterSecret()).isEmpty();
+            assertThat(expiring.toString()).doesNotContain(token.text());
+            assertThat(joining(key, new String(secret.bytes(), StandardCharsets.US_ASCII))
+                            .load()
+                            .clusterSecret())
+                    .contains(secret);
+            assertThat(joining(key, token.text().substring(0, 20)).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("incomplete or damaged");
+            assertThat(joining(key, token.text()).without(ConfigKey.JOIN).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("name a member with --join");
+        }
+        assertThat(fixture()
+                        .flag(ConfigKey.JOIN, "192.0.2.2")
+                        .flag(ConfigKey.TOKEN, token.text())
+                        .problems())
+                .containsExactly("token (--token): cannot be combined with cluster-secret-file: remove one of them");
+    }
+
+    @Test
+    void theTokenFileMayGoOnceTheAgentHasTheSecret(@TempDir Path data) throws IOException {
+        ConfigFixture fixture = ConfigFixture.complete()
+                .flag(ConfigKey.DATA_DIR, data.toString())
+                .flag(ConfigKey.TOKEN_FILE, file.toString());
+        assertThat(fixture.problems()).singleElement().asString().contains("does not exist");
+
+        Files.createFile(data.resolve("secrets"));
+
+        assertThat(fixture.load().token()).isEmpty();
+    }
+
+    private ConfigFixture joining(ConfigKey key, String value) throws IOException {
+        write(value + "\n", "rw-------");
+        return ConfigFixture.complete()
+                .flag(ConfigKey.JOIN, "192.0.2.2")
+                .flag(key, key == ConfigKey.TOKEN ? value : file.toString());
     }
 
     private void write(String content, String permissions) throws IOException {

@@ -220,12 +220,11 @@ class ConfigMessagesTest {
 
         assertThat(fixture.loaded().warnings())
                 .map(ConfigProblem::sentence)
-                .hasSize(4)
+                .hasSize(3)
                 .contains(
                         "setting 'join': 192.0.2.1:8800 is this agent's own address and is ignored",
                         "QUORUMVIP_IFAC is not a known variable and has no effect: did you mean QUORUMVIP_IFACE?")
-                .anyMatch(text -> text.startsWith("setting 'allow-exec-checks' lets anyone who"))
-                .anyMatch(text -> text.startsWith("setting 'cluster-secret-file' is not set, so anyone"));
+                .anyMatch(text -> text.startsWith("setting 'allow-exec-checks' lets anyone who"));
     }
 
     @Test
@@ -239,12 +238,10 @@ class ConfigMessagesTest {
     }
 
     @Test
-    void acceptsTheRightValuesWithoutAWarningButThatOfTheSecret() {
+    void acceptsTheRightValuesWithoutAWarning() {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800,192.0.2.3:8800")
                         .warnings())
-                .containsExactly("cluster-secret-file is not set, so anyone who can reach this agent's cluster port"
-                        + " can take over its VIPs. Configure the same secret on every agent with"
-                        + " --cluster-secret-file");
+                .isEmpty();
     }
 }

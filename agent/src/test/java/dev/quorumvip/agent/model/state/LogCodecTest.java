@@ -232,9 +232,39 @@ class LogCodecTest {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of()))).isEmpty();
     }
 
+    private static List<Command> founding() {
+        return List.of(
+                new Command.Found(
+                        CLUSTER,
+                        ONE,
+                        "a",
+                        V4,
+                        Optional.empty(),
+                        Optional.of(FeatureLevel.SIXTH),
+                        Optional.of(List.of(V6))),
+                new Command.HandOutSecret(TWO, V6),
+                new Command.TimeFounding(ONE, 5),
+                new Command.EndFounding());
+    }
+
+    @Test
+    void theFoundingWindowComesBackFromEntriesAndSnapshots() throws Exception {
+        Command forAnyone = new Command.Found(
+                CLUSTER, ONE, "a", V4, Optional.empty(), Optional.of(FeatureLevel.SIXTH), Optional.of(List.of()));
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(forAnyone))))
+                .containsExactly(forAnyone);
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(founding()))).isEqualTo(founding());
+        ClusterState state = ClusterState.unfounded();
+        for (Command command : founding()) {
+            state = state.apply(command).state();
+            assertThat(state.founding().isEmpty()).isEqualTo(command instanceof Command.EndFounding);
+            assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+        }
+    }
+
     @Test
     void everyCommandIsInTheseTests() {
-        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions(), conditionsAndFloor())
+        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions(), conditionsAndFloor(), founding())
                 .flatMap(List::stream)
                 .<Class<?>>map(Command::getClass)
                 .distinct()

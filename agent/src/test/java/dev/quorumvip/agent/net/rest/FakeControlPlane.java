@@ -142,6 +142,7 @@ public final class FakeControlPlane implements ControlPlane {
     /** Is counted down when a hanging call is interrupted. */
     public final CountDownLatch interrupted = new CountDownLatch(1);
 
+    public volatile String dataDirectory = "/no-data-directory";
     public volatile Mood mood = Mood.WELL;
     public volatile long raftLeader = 12;
 
@@ -161,7 +162,16 @@ public final class FakeControlPlane implements ControlPlane {
     public ClusterStanding standing() {
         NodeStatus all = status();
         return new ClusterStanding(
-                all.node(), all.clusterId(), all.state(), all.quorum(), all.leader(), all.timing(), null, null, null);
+                all.node(),
+                all.clusterId(),
+                all.state(),
+                all.quorum(),
+                all.leader(),
+                all.timing(),
+                null,
+                null,
+                null,
+                dataDirectory);
     }
 
     @Override

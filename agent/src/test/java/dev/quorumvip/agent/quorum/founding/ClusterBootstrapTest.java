@@ -41,6 +41,11 @@ class ClusterBootstrapTest {
     private final List<String> ended = new ArrayList<>();
     private final ClusterBootstrap.Owner owner = new ClusterBootstrap.Owner() {
         @Override
+        public boolean mayFound() {
+            return true;
+        }
+
+        @Override
         public void found(UUID clusterId) {
             ended.add("found " + clusterId);
         }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.status.catalogue;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.PeerState;
+import dev.quorumvip.agent.model.cluster.SecretAnswer;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.DiskState;
@@ -59,6 +60,10 @@ final class CatalogueSamples {
                         new FailureTolerance(0, false, "add a third machine with 'quorumvip members add'")),
                 new Diagnostic.NotAdmitted(List.of(ADDRESS), false, Optional.empty()),
                 new Diagnostic.NotAdmitted(List.of(ADDRESS), true, Optional.of("another member is named 'a'")),
+                new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.TOKEN_NEEDED),
+                new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.TOKEN_EXPIRED),
+                new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.TOKEN_INVALID),
+                new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.NO_ANSWER),
                 new Diagnostic.OutsideCluster("a", MembershipState.JOINING),
                 new Diagnostic.ClusterReplaced(ADDRESS),
                 new Diagnostic.Removed(),
