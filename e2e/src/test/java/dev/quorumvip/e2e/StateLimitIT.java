@@ -156,7 +156,7 @@ class StateLimitIT {
     }
 
     private static Node leader(Cluster cluster) {
-        return cluster.awaitPresent("there is a leader", cluster::leader);
+        return cluster.awaitPresent("there is a leader", () -> cluster.leader().filter(cluster::runs));
     }
 
     private static void label(Cluster cluster, Node door) {
