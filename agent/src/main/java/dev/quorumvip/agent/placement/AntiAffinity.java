@@ -2,6 +2,7 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.Assignment;
+import dev.quorumvip.agent.model.state.Transition;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import java.util.ArrayDeque;
@@ -149,15 +150,23 @@ final class AntiAffinity {
             return on(node).stream()
                     .filter(vip -> !vip.definition().paused() && !wasPutBeside(vip, on(node)))
                     .flatMap(vip -> possible.apply(vip).stream())
+                    .filter(move -> !undoesAMove(move))
                     .sorted(BEST_FIRST)
                     .toList();
         }
 
+        /** A user or the operator may be emptying that node, and would have to move the VIP off it again and again. */
+        private static boolean undoesAMove(Move move) {
+            return requestedMove(move.vip()).flatMap(Transition::from).equals(Optional.of(move.to()));
+        }
+
+        private static Optional<Transition> requestedMove(Vip vip) {
+            return vip.lastTransition().filter(last -> last.reason() == TransitionReason.MOVED);
+        }
+
         /** Whether a user moved the VIP to where the others were already. Then those make room, if they can. */
         private static boolean wasPutBeside(Vip vip, List<Vip> all) {
-            return vip.lastTransition()
-                            .filter(last -> last.reason() == TransitionReason.MOVED)
-                            .isPresent()
+            return requestedMove(vip).isPresent()
                     && all.size() > 1
                     && all.stream().allMatch(other -> grant(other) <= grant(vip));
         }

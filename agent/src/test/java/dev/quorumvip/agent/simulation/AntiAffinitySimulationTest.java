@@ -82,7 +82,7 @@ class AntiAffinitySimulationTest {
     }
 
     @Test
-    void aMovedVipStaysAndTheOtherOneMakesRoom() {
+    void aMovedVipStaysAndTheOtherOneMakesRoomUnlessItWasMovedToo() {
         CalmCluster cluster = PlacementSabotage.NONE.cluster(2);
         define(cluster, 0, preferring(cluster, 0, new Preemption.Never(), 0));
         define(cluster, 1, preferring(cluster, 1, new Preemption.Never(), 1));
@@ -92,6 +92,10 @@ class AntiAffinitySimulationTest {
 
         expectApart(cluster, "the move");
         assertThat(holders(cluster)).isEqualTo(nodes(cluster, 1, 0));
+
+        propose(cluster, new Command.MoveVip("ns1", cluster.machine(1).node));
+        cluster.world.time.pass(SEPARATES_WITHIN);
+        assertThat(holders(cluster)).isEqualTo(nodes(cluster, 1, 1));
     }
 
     /** Two to four VIPs with any lists of nodes, priorities and preemption, while one machine at a time is away. */

@@ -78,7 +78,7 @@ final class VipSection {
                                 + (unavoidable ? ". The group has more virtual IPs than nodes" : ""),
                         unavoidable
                                 ? "to keep them all apart, add a node"
-                                : "make another node eligible for one of them. They separate ten seconds later, unless they are paused");
+                                : "make another node eligible for one of them. They separate ten seconds later, unless they are paused or were moved there");
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "

@@ -35,9 +35,13 @@ public final class MovePlanner {
     /** A move from one node to another. */
     public record Move(String vip, String from, String to, Cause cause) {}
 
+    /** An anti-affinity group on a node. */
+    private record Place(String group, String node) {}
+
     private final QuorumView view;
     private final Set<String> withoutNetwork;
     private final Map<String, Integer> load = new HashMap<>();
+    private final Map<Place, Integer> ofGroups = new HashMap<>();
     private final List<Move> moves = new ArrayList<>();
 
     private MovePlanner(QuorumView view, Set<String> withoutNetwork) {
@@ -63,7 +67,7 @@ public final class MovePlanner {
         for (VipStatus vip : view.vips().values()) {
             Optional.ofNullable(underway.get(vip.name()))
                     .or(() -> Optional.ofNullable(vip.holder()).map(HolderStatus::name))
-                    .ifPresent(node -> planner.load.merge(node, 1, Integer::sum));
+                    .ifPresent(node -> planner.count(vip, node, 1));
             if (vip.state() == VipState.HELD
                     && !underway.containsKey(vip.name())
                     && !Boolean.TRUE.equals(vip.spec().paused())) {
@@ -88,6 +92,7 @@ public final class MovePlanner {
         String holder = holder(vip);
         candidates(vip)
                 .filter(node -> priority(vip, node) >= priority(vip, holder))
+                .filter(node -> vip.spec().antiAffinity() == null || ofGroup(vip, node) < ofGroup(vip, holder))
                 .min(Comparator.comparing(this::load))
                 .filter(node -> load(holder) - load(node) >= 2)
                 .ifPresent(node -> move(vip, node, Cause.UNEVEN));
@@ -95,7 +100,9 @@ public final class MovePlanner {
 
     private Optional<String> best(VipStatus vip) {
         return candidates(vip)
-                .min(Comparator.comparing((String node) -> -priority(vip, node)).thenComparing(this::load));
+                .min(Comparator.comparing((String node) -> ofGroup(vip, node))
+                        .thenComparing(node -> -priority(vip, node))
+                        .thenComparing(this::load));
     }
 
     private Stream<String> candidates(VipStatus vip) {
@@ -107,9 +114,23 @@ public final class MovePlanner {
     }
 
     private void move(VipStatus vip, String to, Cause cause) {
-        load.merge(holder(vip), -1, Integer::sum);
-        load.merge(to, 1, Integer::sum);
+        count(vip, holder(vip), -1);
+        count(vip, to, 1);
         moves.add(new Move(vip.name(), holder(vip), to, cause));
+    }
+
+    private void count(VipStatus vip, String node, int change) {
+        load.merge(node, change, Integer::sum);
+        place(vip, node).ifPresent(place -> ofGroups.merge(place, change, Integer::sum));
+    }
+
+    /** How many VIPs of this one's anti-affinity group the node has. */
+    private int ofGroup(VipStatus vip, String node) {
+        return place(vip, node).map(ofGroups::get).orElse(0);
+    }
+
+    private static Optional<Place> place(VipStatus vip, String node) {
+        return Optional.ofNullable(vip.spec().antiAffinity()).map(group -> new Place(group, node));
     }
 
     private int load(String node) {

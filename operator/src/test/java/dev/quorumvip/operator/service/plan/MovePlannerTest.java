@@ -2,6 +2,8 @@ package dev.quorumvip.operator.service.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.ObstacleStatus;
 import dev.quorumvip.api.VipState;
@@ -63,6 +65,23 @@ class MovePlannerTest {
                         moves.stream().collect(Collectors.toMap(MovePlanner.Move::vip, MovePlanner.Move::to))))
                 .isEmpty();
         assertThat(MovePlanner.plan(view, Set.of(), all, Set.of(), Map.of())).isEmpty();
+    }
+
+    @Test
+    void movesNoAddressToANodeThatHasAnotherOfItsGroup() {
+        QuorumView view = Samples.confirmed(
+                THREE, inGroup("a", "n1"), inGroup("b", "n2"), held("x", "MOVED"), held("y", "MOVED"));
+        Set<String> a = Set.of("a");
+
+        assertThat(MovePlanner.plan(view, Set.of("n3"), a, a, Map.of())).isEmpty();
+        assertThat(MovePlanner.plan(view, Set.of("n1"), a, a, Map.of("x", "n3", "y", "n3")))
+                .containsExactly(new MovePlanner.Move("a", "n1", "n3", MovePlanner.Cause.NETWORK_UNAVAILABLE));
+    }
+
+    private static VipStatus inGroup(String name, String holder) {
+        ObjectNode json = (ObjectNode) Json.tree(Samples.told(name, VipState.HELD, holder));
+        json.withObjectProperty("spec").put("antiAffinity", "dns");
+        return Json.mapper().convertValue(json, VipStatus.class);
     }
 
     @Test
