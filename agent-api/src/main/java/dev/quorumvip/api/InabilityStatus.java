@@ -14,5 +14,6 @@ package dev.quorumvip.api;
  *     unassigned. FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE: a rehearsal has shown that the node cannot open a gate in its
  *     kernel fence, bind the address, or send frames. A node that only cannot send frames is a last resort.
  *     NO_ROLE: the role check fails, as it should on all nodes but one.
+ *     UNITS_UNUSABLE, UNIT_FAILED: the node cannot control the VIP's systemd units, or one has recently failed.
  */
 public record InabilityStatus(String node, String reason) {}

@@ -17,6 +17,8 @@ public enum Obstacle {
     UNREPORTED(Effect.DELAYS, "has not reported on the virtual IP yet"),
     UNCHECKED(Effect.DELAYS, "has no health check result yet"),
     UNHEALTHY(Effect.EXCLUDES, "fails a health check"),
+    UNITS_UNUSABLE(Effect.EXCLUDES, "cannot control the virtual IP's units"),
+    UNIT_FAILED(Effect.EXCLUDES, "has a failed unit of the virtual IP"),
     OTHER_TIMING(Effect.EXCLUDES, "runs with a different failover profile"),
     NO_INTERFACE(Effect.EXCLUDES, "has no usable interface for the virtual IP (missing, down or without carrier)"),
     NO_BGP_SESSION(Effect.EXCLUDES, "has no established BGP session"),

@@ -158,6 +158,15 @@ class ArchitectureTest {
             "KernelFence.isArmed",
             "KernelFence.shut",
             "NoKernelFence",
+            // The deadline of units, and a release that waits for them.
+            "VipUnits$Parts.loop",
+            "VipUnits.extend",
+            "VipUnits.afterStop",
+            "VipUnits.runnerOf",
+            "UnitRunner.extend",
+            "UnitRunner.afterStop",
+            "UnitRunner.grant",
+            "UnitSupervisor$Run.extend",
             // The release of a VIP that is not bound yet.
             "AddressKeeper.abandon",
             "Binder.abandon",

@@ -15,6 +15,7 @@ import dev.quorumvip.cli.setup.InitCommand;
 import dev.quorumvip.cli.setup.JoinCommand;
 import dev.quorumvip.cli.setup.ResetCommand;
 import dev.quorumvip.cli.start.ElectCommand;
+import dev.quorumvip.cli.start.ListUnitsCommand;
 import dev.quorumvip.cli.start.ReloadCommand;
 import dev.quorumvip.cli.start.StartCommand;
 import dev.quorumvip.cli.status.HealthCommand;
@@ -63,6 +64,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             ImportCommand.class,
                             ManifestCommand.class,
                             CompletionCommand.class,
+                            ListUnitsCommand.class,
                             RehearseCommand.class)));
 
     private static final String MORE =

@@ -81,6 +81,8 @@ public final class PlacementInputs {
             case FENCE_FAILING -> Optional.of(Obstacle.FENCE_FAILING);
             case CANNOT_BIND -> Optional.of(Obstacle.CANNOT_BIND);
             case CANNOT_ANNOUNCE -> Optional.of(Obstacle.CANNOT_ANNOUNCE);
+            case UNITS_UNUSABLE -> Optional.of(Obstacle.UNITS_UNUSABLE);
+            case UNIT_FAILED -> Optional.of(Obstacle.UNIT_FAILED);
             case LOWERED, ROLE_UNCHECKED, NO_ROLE, NO_ROLE_YET -> Optional.empty();
         };
     }

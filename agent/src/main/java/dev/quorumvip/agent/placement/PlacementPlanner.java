@@ -435,7 +435,7 @@ public final class PlacementPlanner {
             return Optional.of(TransitionReason.UNHEALTHY);
         }
         return eligibility.reported(node, vip).flatMap(obstacle -> switch (obstacle) {
-            case UNHEALTHY -> Optional.of(TransitionReason.UNHEALTHY);
+            case UNHEALTHY, UNITS_UNUSABLE, UNIT_FAILED -> Optional.of(TransitionReason.UNHEALTHY);
             case NO_BGP_SESSION, NO_PROVIDER, SUBNET_ELSEWHERE -> Optional.of(TransitionReason.ADVERTISE_FAILED);
             default -> Optional.empty();
         });

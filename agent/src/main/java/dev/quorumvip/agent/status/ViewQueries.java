@@ -137,6 +137,7 @@ public final class ViewQueries implements StateCopy.Source {
                                 .mapToLong(assignment -> assignment.grant().value())
                                 .reduce(known.lastGrant(), Math::max),
                         Optional.of(FeatureLevel.BASE),
+                        Optional.empty(),
                         Optional.empty()));
         membersIndex = whole ? view.logIndex() : membersIndex;
         converted = state;

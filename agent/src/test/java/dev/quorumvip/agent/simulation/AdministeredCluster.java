@@ -314,7 +314,8 @@ final class AdministeredCluster {
                 s.members(),
                 s.labels(),
                 s.drained(),
-                s.lastNumber());
+                s.lastNumber(),
+                Optional.empty());
     }
 
     boolean knowsVip(SimulatedMachine machine) {

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.UnitClaim;
 import dev.quorumvip.agent.model.state.Vip;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,11 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
 
     @Override
     public ClusterState.Applied apply(ClusterState state, Command command) {
+        if (sabotage == Sabotage.UNITS_ARE_NOT_AWAITED
+                && command instanceof Command.ClaimUnits(UnitClaim claim, var stopped)) {
+            return state.apply(
+                    new Command.ClaimUnits(new UnitClaim(claim.vip(), claim.grant(), claim.units(), 0), stopped));
+        }
         ClusterState.Applied applied = state.apply(command);
         if (!(applied.outcome() instanceof Outcome.Refused(RefusalCause cause))) {
             boolean lost = sabotage == Sabotage.REVOCATIONS_ARE_LOST && command instanceof Command.Revoke;
@@ -147,7 +153,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 state.lastDefinition(),
                 state.lastGrant(),
                 state.raisedLevel(),
-                state.founding());
+                state.founding(),
+                state.units());
     }
 
     private static Optional<ClusterState> changed(ClusterState state, Command command, boolean forThis) {
@@ -172,7 +179,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                         state.lastDefinition(),
                         state.lastGrant(),
                         state.raisedLevel(),
-                        state.founding()))
+                        state.founding(),
+                        state.units()))
                 : Optional.empty();
     }
 
@@ -226,7 +234,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 ended.lastDefinition(),
                 ended.lastGrant(),
                 ended.raisedLevel(),
-                ended.founding()));
+                ended.founding(),
+                ended.units()));
     }
 
     private static Optional<ClusterState> assigned(ClusterState state, Command command, boolean forThis) {

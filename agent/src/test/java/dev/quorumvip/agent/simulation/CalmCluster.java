@@ -40,6 +40,14 @@ final class CalmCluster {
 
     /** @param mail what becomes of each message; empty if it is lost */
     CalmCluster(int machines, FailoverProfile profile, Function<Message.InCluster, Optional<Message.InCluster>> mail) {
+        this(machines, profile, mail, Sabotage.NONE);
+    }
+
+    CalmCluster(
+            int machines,
+            FailoverProfile profile,
+            Function<Message.InCluster, Optional<Message.InCluster>> mail,
+            Sabotage sabotage) {
         StormPlan plan = new StormPlan(
                 Collections.nCopies(machines, new StormPlan.Machine(profile.timing(), true, 1, "a")),
                 1,
@@ -50,7 +58,7 @@ final class CalmCluster {
                 1,
                 false,
                 new StormPlan.Wire(0, 0, 0, 0));
-        world = new SingleHolderSimulation(1, Sabotage.NONE, random -> plan);
+        world = new SingleHolderSimulation(1, sabotage, random -> plan);
         world.network.filter(mail);
         world.raft.requireMajority();
         world.raft.requireLinks((from, to) -> world.network.passesTcp(machineOf(from), machineOf(to)));

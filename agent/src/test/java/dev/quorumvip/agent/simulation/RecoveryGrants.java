@@ -54,7 +54,8 @@ final class RecoveryGrants {
                 List.of(),
                 Optional.empty(),
                 false,
-                Optional.of(seen));
+                Optional.of(seen),
+                Optional.empty());
     }
 
     /**

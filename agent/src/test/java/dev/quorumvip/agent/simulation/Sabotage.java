@@ -48,6 +48,9 @@ enum Sabotage {
     /** The symptom is a voter outside the Raft group. */
     FORMER_RECONFIGURATION_COUNTS("the log accepts a change of voters that an earlier leader planned"),
     STALE_COPY_COUNTS("the log accepts a change that was made from an outdated copy, as in 0.3.0"),
+    UNITS_ARE_NOT_AWAITED("the log records a stop time of zero, so a successor starts its units at once"),
+    RELEASE_BEFORE_UNITS_STOP("a VIP is released while its units are still stopping"),
+    UNITS_HAVE_NO_DEADLINE("units run until their agent stops them, or ends"),
     REVOCATIONS_ARE_LOST("the log accepts a revocation, and no holder is asked to let go"),
     MOVES_FOR_EVER("each assignment asks for the VIP to go elsewhere");
 
@@ -60,6 +63,11 @@ enum Sabotage {
     /** Whether the only symptom is a VIP on the wrong node. */
     boolean misplaces() {
         return this == REVOCATIONS_ARE_LOST || this == MOVES_FOR_EVER;
+    }
+
+    /** Whether it shows only on machines with units. */
+    boolean needsUnits() {
+        return this == UNITS_ARE_NOT_AWAITED || this == RELEASE_BEFORE_UNITS_STOP || this == UNITS_HAVE_NO_DEADLINE;
     }
 
     @Override

@@ -133,6 +133,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 Map.of(Advertise.PROVIDER, provider),
                 new SimulatedChecks(world, machine, this),
                 machine.hooks.apply(findings),
+                machine.units,
                 findings);
         Host.Tcp tcp = new Host.Tcp(
                 world.network.connector(machine),

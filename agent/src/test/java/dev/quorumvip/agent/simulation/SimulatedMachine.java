@@ -44,6 +44,7 @@ final class SimulatedMachine {
     final ClusterAddress address;
     final StormPlan.Machine plan;
     final SimulatedKernel kernel;
+    final SimulatedUnits units;
     final SimulatedMedium medium = new SimulatedMedium();
     final SimulatedConnectionTable connections = new SimulatedConnectionTable();
     /** VIPs whose application does not work here, whatever the agent's process does. */
@@ -102,6 +103,7 @@ final class SimulatedMachine {
         this.node = node;
         this.offset = world.chance.random().nextLong(Duration.ofDays(400).toNanos());
         this.kernel = new SimulatedKernel(this, world);
+        this.units = new SimulatedUnits(world, this);
     }
 
     /** VIPs begin at 10.0.0.101. */
@@ -227,6 +229,7 @@ final class SimulatedMachine {
             world.chance.happened(Happening.KILLED_WHILE_HELD_UP);
         }
         now.end();
+        units.agentEnded();
         life = null;
         stopping = false;
         waiting = null;

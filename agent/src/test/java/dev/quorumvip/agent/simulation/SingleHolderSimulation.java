@@ -13,6 +13,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.agent.serving.unit.UnitGroup;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -76,6 +77,8 @@ final class SingleHolderSimulation {
     /** What the log makes of a command. */
     BiFunction<ClusterState, Command, ClusterState.Applied> rules;
 
+    private Duration unitsDelay = Duration.ZERO;
+
     /** The setting of agents that start from now on. */
     boolean drainOnStop;
 
@@ -116,6 +119,24 @@ final class SingleHolderSimulation {
         wishes = new VipWishes(chance, raft, plan);
         places = new RightPlaces(raft.log, machines, wishes.addresses());
         storm = new Storm(this, plan, machines);
+        if (sabotage.needsUnits()) {
+            withUnits();
+        }
+    }
+
+    /** Gives each VIP a unit. The machines' stop times differ, and the fourth machine lists none. */
+    SingleHolderSimulation withUnits() {
+        for (SimulatedMachine machine : machines) {
+            Duration stopTime = UnitGroup.SHORTEST_STOP_TIME.multipliedBy(1 + machine.number % 3);
+            for (int i = 0; i < plan.vips() && machine.number != 3; i++) {
+                machine.units.listed.put(VipWishes.name(i), new UnitGroup(List.of(VipWishes.name(i)), stopTime));
+            }
+        }
+        // Each VIP's release may wait for the longest stop time, and a drain moves them one by one.
+        unitsDelay = UnitGroup.SHORTEST_STOP_TIME
+                .multipliedBy(4L * (1 + plan.vips()))
+                .plus(downgradeWindow());
+        return this;
     }
 
     /** Runs the cluster through {@code span} of faults, and then lets it heal. */
@@ -194,7 +215,7 @@ final class SingleHolderSimulation {
     }
 
     private void passUntil(Duration bound, java.util.function.BooleanSupplier holds) {
-        long end = time.now() + bound.toNanos();
+        long end = time.now() + bound.plus(unitsDelay).toNanos();
         while (!holds.getAsBoolean()) {
             if (time.now() > end) {
                 throw notInPlace("not within " + bound + ": " + places.wrong().orElse("the voters"));

@@ -24,8 +24,8 @@ final class RootCommands {
 
     private static final String CHANGES =
             "(?:start|stop|restart|reload|try-\\S+|reload-\\S+|force-\\S+|kill|enable|disable)";
-    private static final String PATH_UNIT =
-            "Let a systemd path unit do it: see 'Restart a service from a hook' in the manual";
+    private static final String AS_UNIT =
+            "Put it into a systemd unit, and list that under 'services': see 'A service that runs only on the holder' in the manual";
 
     private record Rule(Pattern command, String advice) {
         Rule(String command, String advice) {
@@ -44,10 +44,10 @@ final class RootCommands {
             new Rule(
                     "systemctl(?:\\s+-\\S+)*\\s+" + CHANGES + "|(?:service\\s+|invoke-rc\\.d\\s+|init\\.d/)\\S+\\s+"
                             + CHANGES,
-                    PATH_UNIT),
+                    AS_UNIT),
             new Rule(
                     "mount|umount|reboot|shutdown|poweroff|modprobe|drbdadm|exportfs|sysctl\\s+-[wp]|nginx\\s+-[st]|apache2?ctl",
-                    PATH_UNIT),
+                    AS_UNIT),
             new Rule(
                     "docker|podman|nerdctl|crictl|ctr|virsh|supervisorctl|monit|birdc|vtysh|conntrackd|pcs|crm_mon|firewall-cmd"
                             + "|iptables-legacy|ip6tables-legacy|socat\\s[^;|&\\n]*(?:\\.sock|/run/)\\S*",
@@ -78,7 +78,8 @@ final class RootCommands {
                 .findFirst();
     }
 
-    private static Optional<String> shellText(String name) {
+    /** A local shell script without its comments. */
+    static Optional<String> shellText(String name) {
         try {
             Path file = Path.of(name);
             if (!Files.isRegularFile(file) || Files.size(file) > LONGEST_SCRIPT) {

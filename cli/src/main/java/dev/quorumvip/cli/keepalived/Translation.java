@@ -1,5 +1,6 @@
 package dev.quorumvip.cli.keepalived;
 
+import dev.quorumvip.agent.app.config.UnitSettings;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.api.IpText;
@@ -8,6 +9,7 @@ import dev.quorumvip.cli.keepalived.MachineVip.Address;
 import dev.quorumvip.cli.keepalived.MachineVip.Check;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -209,11 +211,12 @@ final class Translation {
     Map<String, Object> settings(String machine) {
         Set<Object> commands = new LinkedHashSet<>();
         Map<String, Object> hooks = new LinkedHashMap<>();
+        Map<String, List<String>> units = units(machine);
         vips.forEach((name, machines) -> {
             MachineVip vip = machines.get(machine);
             if (vip != null) {
                 vip.checks.forEach(check -> check.command().ifPresent(commands::add));
-                Map<String, List<String>> programs = hooks(name, vip);
+                Map<String, List<String>> programs = hooks(name, vip, units.getOrDefault(name, List.of()));
                 if (!programs.isEmpty()) {
                     hooks.put(name, programs);
                 }
@@ -226,12 +229,37 @@ final class Translation {
         if (!hooks.isEmpty()) {
             settings.put("hooks", hooks);
         }
+        if (!units.isEmpty()) {
+            Map<String, Object> services = new LinkedHashMap<>();
+            units.forEach((name, its) -> services.put(name, Map.of(UnitSettings.UNITS, its)));
+            settings.put(UnitSettings.KEY, services);
+        }
         return settings;
     }
 
-    private Map<String, List<String>> hooks(String name, MachineVip vip) {
+    /** By the name of the VIP. A unit that several VIPs start can follow none of them. */
+    private Map<String, List<String>> units(String machine) {
+        Map<String, List<String>> units = new LinkedHashMap<>();
+        vips.forEach((name, machines) -> Optional.ofNullable(machines.get(machine))
+                .ifPresent(vip -> units.put(name, UnitCommands.started(vip.hooks))));
+        List<String> all = units.values().stream().flatMap(List::stream).toList();
+        units.values()
+                .removeIf(its -> its.isEmpty() || its.stream().anyMatch(unit -> Collections.frequency(all, unit) > 1));
+        return units;
+    }
+
+    private Map<String, List<String>> hooks(String name, MachineVip vip, List<String> units) {
         Map<String, List<String>> programs = new LinkedHashMap<>();
         vip.hooks.forEach((kind, line) -> {
+            if (!units.isEmpty() && (kind.equals("master") || UnitCommands.onlyStops(line, units))) {
+                line.translated(0, 2);
+                line.explain("a unit's own file sets its user");
+                if (kind.equals("master")) {
+                    notes.add(
+                            line, "imported under 'services', so only the holder can run " + String.join(", ", units));
+                }
+                return;
+            }
             List<String> command = CommandText.of(line, notes);
             if (command.isEmpty()) {
                 return;

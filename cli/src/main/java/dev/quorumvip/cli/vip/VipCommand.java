@@ -3,6 +3,7 @@ package dev.quorumvip.cli.vip;
 import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
+import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.ProblemReason;
@@ -39,6 +40,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,7 +70,7 @@ public final class VipCommand extends PrintingCommand {
 
     @Override
     protected void run() {
-        throw wrongUsage("missing command: list, show, set, patch, edit, move, pause, resume or delete");
+        throw wrongUsage("missing command: list, show, holds, set, patch, edit, move, pause, resume or delete");
     }
 
     @Command(name = "list", description = "List the virtual IPs and the nodes that hold them.")
@@ -305,6 +307,42 @@ public final class VipCommand extends PrintingCommand {
                     case YAML -> yaml(new VipList(List.of(client.get(ApiPaths.vip(name), VipStatus.class))));
                     case TABLE -> Terminal.coloured(ResponseText.vip(client, name, Instant.now()));
                 });
+    }
+
+    @Command(
+            name = "holds",
+            description =
+                    "Exit with 0 if this machine holds a virtual IP, and otherwise with 1. The command prints nothing"
+                            + " but errors, for use in cron jobs. An unknown name exits with 2.")
+    int holds(
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
+            @Mixin ConnectionOptions connection)
+            throws AgentCallException {
+        AgentClient client = connection.client();
+        try {
+            return client.get("/holder/" + AgentClient.segment(name), HolderProbe.class)
+                            .holder()
+                    ? ExitCode.OK
+                    : ExitCode.SOFTWARE;
+        } catch (AgentCallException e) {
+            if (e.status().orElse(0) != 503) {
+                throw e;
+            }
+        }
+        if (isUnknown(client, name)) {
+            throw CommandFailedException.usage(
+                    "there is no virtual IP " + name + ". Run 'quorumvip vip list' to see the names");
+        }
+        return ExitCode.SOFTWARE;
+    }
+
+    /** False if the agent cannot say, or this user may use only the probes. */
+    private static boolean isUnknown(AgentClient client, String name) {
+        try {
+            return !client.has(ApiPaths.vip(name));
+        } catch (AgentCallException e) {
+            return false;
+        }
     }
 
     @Command(

@@ -20,6 +20,7 @@ import dev.quorumvip.agent.serving.ProgramRunner;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.unit.UnitGroup;
 import dev.quorumvip.agent.status.KernelSettings;
 import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
@@ -226,6 +227,33 @@ class MachineAdviceTest extends AdviceFixture {
         run("vip delete db");
         run("vip set db 10.0.0.150/24");
         awaitNoFinding();
+    }
+
+    @Test
+    void unitsBecomeUsableAreRepairedAndWaitForTheFormerHolder() throws AgentConfigException {
+        UnitGroup units = new UnitGroup(List.of("dnsmasq.service"), UnitGroup.DEFAULT_STOP_TIME);
+        List.of(n0, n1).forEach(machine -> machine.units.listed.put("web", units));
+        n1.units.problem = Optional.of("dnsmasq.service is missing");
+        form();
+        admin.followAdvice(n1, FindingCode.UNITS_UNUSABLE, "systemctl restart", command -> {
+            n1.units.problem = Optional.empty();
+            admin.type(n1, command);
+        });
+        awaitNoFinding();
+
+        n1.units.broken.add("web");
+        run("vip patch web --node n1");
+        Reloads reloads = reloads();
+        admin.followAdvice(n1, FindingCode.UNIT_FAILED, "systemctl reload", command -> {
+            n1.units.broken.clear();
+            assertThat(reloads.reload()).isTrue();
+        });
+        cluster.expect("it runs", () -> n1.units.runs("dnsmasq.service"));
+
+        n1.kill();
+        run("vip patch web --node n0");
+        admin.awaitFinding(n0, FindingCode.UNITS_WAITING);
+        admin.awaitGone(n0, FindingCode.UNITS_WAITING);
     }
 
     @Test

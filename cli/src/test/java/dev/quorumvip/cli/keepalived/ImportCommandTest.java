@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -446,6 +447,39 @@ class ImportCommandTest {
             })
     void doesNotWarnOfCommandsThatWorkWithoutRoot(String script) throws IOException {
         assertThat(warningsOf(script)).doesNotContain("needs root");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            /usr/bin/systemctl start dnsmasq                   | systemctl stop dnsmasq.service | dnsmasq.service
+            /etc/init.d/dnsmasq restart                        | service dnsmasq stop           | dnsmasq.service
+            /bin/sh -c 'systemctl start a && systemctl start b' | systemctl stop b a             | a.service b.service
+            SCRIPT                                             | systemctl stop dnsmasq         | dnsmasq.service
+            systemctl restart haproxy                          | /bin/true                      |
+            /bin/sh -c 'systemctl start a; touch /run/b'       | systemctl stop a               |
+            """)
+    void aNotifyMasterThatOnlyStartsUnitsBecomesAService(String master, String backup, @Nullable String units)
+            throws IOException {
+        Path script = file("start", "#!/bin/sh\n# DHCP\nsystemctl start dnsmasq\nexit 0\n");
+        Path config = file("a.conf", """
+                vrrp_instance VI_1 {
+                    interface eth0
+                    virtual_ipaddress { 192.0.2.5/24 }
+                    notify_master "%s"
+                    notify_backup "%s"
+                }
+                """.formatted(master.replace("SCRIPT", script.toString()), backup));
+
+        assertThat(run("a=" + config)).as(err.toString()).isZero();
+
+        if (units == null) {
+            assertThat(out.toString()).contains("\nhooks:").doesNotContain("\nservices:");
+        } else {
+            assertThat(out.toString())
+                    .contains("services:\n  vi-1:\n    units:\n    - " + units.replace(" ", "\n    - ") + "\n")
+                    .doesNotContain("\nhooks:");
+            assertThat(err.toString()).doesNotContain("needs root");
+        }
     }
 
     @Test

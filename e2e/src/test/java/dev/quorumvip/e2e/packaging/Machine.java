@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A machine on the test network with files of its own, a copy of others (overlayfs), and systemd as its first process (systemd-nspawn).
@@ -34,6 +35,11 @@ final class Machine implements AutoCloseable {
                 echo "$3" > "$root/etc/hostname"
                 : > "$1/begun"
             fi
+            # Machines in one control group would count, and kill, the processes of each other's services.
+            group="$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)/$4"
+            mkdir -p "$group"
+            echo "$group" > "$1/cgroup"
+            echo $$ > "$group/cgroup.procs"
             # Newer systemds take no other hierarchy of control groups.
             SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 exec systemd-nspawn --quiet --boot --register=no --keep-unit --capability=CAP_NET_ADMIN --directory="$root" --machine="$3" --hostname="$3" \\
                 --network-namespace-path="/run/netns/$4" --bind-ro="$5:/dist" --resolv-conf=off --timezone=off
@@ -44,7 +50,7 @@ final class Machine implements AutoCloseable {
     private final Path dist;
     private final Path directory;
     private final PackageFormat format;
-    private Optional<Process> running = Optional.empty();
+    private volatile Optional<Process> running = Optional.empty();
 
     /**
      * @param files to begin with, which stay as they are
@@ -123,6 +129,17 @@ final class Machine implements AutoCloseable {
         return running.orElseThrow().children().findFirst().orElseThrow().pid();
     }
 
+    /** Its processes that run one of these programs, as seen from outside. */
+    List<ProcessHandle> processes(Set<String> programs) {
+        return running.stream()
+                .flatMap(Process::descendants)
+                .filter(each -> each.info()
+                        .command()
+                        .filter(path -> programs.contains(path.substring(path.lastIndexOf('/') + 1)))
+                        .isPresent())
+                .toList();
+    }
+
     /** What a command line prints there, which has to succeed. */
     String run(String commandLine) {
         Programs.Outcome outcome = attempt(commandLine);
@@ -165,7 +182,16 @@ final class Machine implements AutoCloseable {
             Cluster.await(
                     Cluster.PATIENCE,
                     () -> inside.stream().allMatch(each -> each.info().command().isEmpty()));
+            Cluster.await(Cluster.PATIENCE, this::removeControlGroup);
         });
         running = Optional.empty();
+    }
+
+    /** False while a process is still exiting. */
+    private boolean removeControlGroup() {
+        String remove = "! read -r group < \"$0\" || [ ! -e \"$group\" ] || find \"$group\" -depth -type d -delete";
+        return Programs.attempt(
+                        List.of("sh", "-c", remove, directory.resolve("cgroup").toString()), LIMIT)
+                .succeeded();
     }
 }

@@ -21,10 +21,11 @@ public final class Shipped {
 
     private Shipped() {}
 
-    /** The directory with the .deb, the .rpm and the .tar.gz file. */
+    /** The directory with the .deb, the .rpm and the .tar.gz file. {@code -Dpackages.directory} names one that is already built. */
     static synchronized Path packages() {
         if (directory == null) {
-            directory = Path.of(build().lines().toList().getLast());
+            String given = System.getProperty("packages.directory");
+            directory = Path.of(given != null ? given : build().lines().toList().getLast());
         }
         return directory;
     }

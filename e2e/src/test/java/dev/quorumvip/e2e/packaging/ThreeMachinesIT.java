@@ -143,27 +143,17 @@ class ThreeMachinesIT {
                 .contains("inactive", "disabled");
     }
 
-    /** With the files that docs/machines/CONFIGURE.md shows. */
     @Test
     @Order(2)
-    void aReloadAddsAHookThatRestartsAServiceAndABadFileChangesNothing() throws Exception {
+    void aReloadAddsAHookAndABadFileChangesNothing() throws Exception {
         Machine machine = holder();
         String process = "systemctl show --property MainPID quorumvip";
         String before = machine.run(process);
-        machine.run("printf '[Service]\\nType=oneshot\\nExecStart=touch /root/restarted\\n'"
-                + " > /etc/systemd/system/haproxy.service");
-        String page = Files.readString(Launcher.path().resolveSibling("../docs/machines/CONFIGURE.md"));
-        Pattern.compile("(?m)^ {4}# (/etc/.*)\n((?: {4}.*\n)+)")
-                .matcher(page.split("\n### Restart a service from a hook\n", -1)[1]
-                        .split("\n## ", -1)[0])
-                .results()
-                .forEach(file -> typed(
-                        machine,
-                        "cat >> " + file.group(1) + " <<END\n" + file.group(2).replaceAll("(?m)^ {4}", "") + "END"));
-        typed(machine, "systemctl enable --now vip-master.path && systemctl reload quorumvip");
+        typed(machine, "echo 'hooks: {default: {master: [/usr/bin/touch, /run/quorumvip/master]}}' >> " + CONFIG);
+        typed(machine, "systemctl reload quorumvip");
         await(
-                "the service is restarted",
-                () -> machine.attempt("test -e /root/restarted").succeeded());
+                "the hook has run",
+                () -> machine.attempt("test -e /run/quorumvip/master").succeeded());
 
         mistake(machine, "echo 'log-levl: debug' >> " + CONFIG + " && systemctl reload quorumvip");
         awaitJournal(machine, "was not reloaded: log-levl");

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.provider.Provider;
 import dev.quorumvip.agent.serving.route.BgpPeers;
+import dev.quorumvip.agent.serving.unit.UnitGroup;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,7 @@ import org.slf4j.event.Level;
  * @param allowedCommands the commands that health checks may run
  * @param foundingVips the initial VIPs of a cluster that this agent founds
  * @param hooks the programs to run when this machine acquires or loses a VIP, by VIP name
+ * @param units the systemd units that run only while this machine holds a VIP, by VIP name
  * @param provider the program for VIPs with {@code advertise: provider}; without one, this machine cannot hold such VIPs
  * @param clusterSecret the secret shared by the cluster's agents; without one, the agent generates it or gets it from a member
  * @param token an expiring token, for which a member hands out the secret; empty if {@code clusterSecret} is present
@@ -73,6 +75,7 @@ public record AgentConfig(
         AllowedCommands allowedCommands,
         SortedMap<String, VipDefinition> foundingVips,
         SortedMap<String, Hook> hooks,
+        SortedMap<String, UnitGroup> units,
         Optional<Provider> provider,
         Optional<ClusterSecret> clusterSecret,
         Optional<JoinToken> token,
@@ -94,6 +97,7 @@ public record AgentConfig(
         initialPeers = List.copyOf(initialPeers);
         foundingVips = Collections.unmodifiableSortedMap(new TreeMap<>(foundingVips));
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
+        units = Collections.unmodifiableSortedMap(new TreeMap<>(units));
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     }
 

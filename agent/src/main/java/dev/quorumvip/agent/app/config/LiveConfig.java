@@ -25,6 +25,7 @@ public final class LiveConfig {
     /** The components that are not named like their YAML keys. */
     private static final Map<String, String> KEYS = Map.of(
             "allowedCommands", "allowed-check-commands",
+            "units", UnitSettings.KEY,
             "clusterSecret", "cluster-secret-file",
             "tls", "tls-cert-file, tls-key-file or tls-ca-file",
             "timing", "lease-duration or renew-interval");

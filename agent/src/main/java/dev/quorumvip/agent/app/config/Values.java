@@ -97,6 +97,7 @@ final class Values {
                                 allowedCommands,
                                 reader.yaml().vips(),
                                 reader.yaml().hooks(),
+                                reader.yaml().units(),
                                 reader.yaml().provider(),
                                 admission.secret(),
                                 admission.token(),

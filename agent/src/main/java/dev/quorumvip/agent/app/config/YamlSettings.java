@@ -20,6 +20,7 @@ import dev.quorumvip.agent.runtime.files.YamlValue;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.agent.serving.provider.Provider;
+import dev.quorumvip.agent.serving.unit.UnitGroup;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import java.io.IOException;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings of a YAML file: one mapping from kebab-case keys to scalars or, for the list settings, to lists of
- * scalars; the VIPs to begin with; hooks; the provider program; and the commands that checks may run.
+ * scalars; the VIPs to begin with; hooks; units; the provider program; and the commands that checks may run.
  */
 final class YamlSettings {
     /** The VIPs that a new cluster begins with: a mapping from names to definitions as REST takes them. */
@@ -72,6 +73,8 @@ final class YamlSettings {
     private final SortedMap<String, VipDefinition> vips = new TreeMap<>();
     private final List<List<String>> checkCommands = new ArrayList<>();
     private final SortedMap<String, Hook> hooks = new TreeMap<>();
+    private final SortedMap<String, UnitGroup> units = new TreeMap<>();
+    private final UnitSettings unitSettings = new UnitSettings();
     private final Map<InetAddress, String> taken = new HashMap<>();
     private Optional<Provider> provider = Optional.empty();
 
@@ -91,6 +94,10 @@ final class YamlSettings {
 
     SortedMap<String, Hook> hooks() {
         return hooks;
+    }
+
+    SortedMap<String, UnitGroup> units() {
+        return units;
     }
 
     Optional<Provider> provider() {
@@ -140,6 +147,12 @@ final class YamlSettings {
         switch (name) {
             case VIPS -> readNamed(VIPS, value, "their definitions", this::addVip);
             case HOOKS -> readNamed(HOOKS, value, "their hooks", this::addHook);
+            case UnitSettings.KEY -> readNamed(UnitSettings.KEY, value, "their units", this::addUnits);
+            case UnitSettings.UNITS ->
+                problem(
+                        written,
+                        value.line(),
+                        "belongs to a virtual IP, as in 'services: {web: {units: [nginx.service]}}'");
             case PROVIDER -> provider = readObject(PROVIDER, value, PROVIDER_FIELDS, YamlSettings::readProvider);
             case AllowedCommands.KEY -> readCheckCommands(value);
             default -> readSetting(written, name, value);
@@ -168,7 +181,9 @@ final class YamlSettings {
     }
 
     private static List<String> keys() {
-        return Stream.concat(ConfigKey.yamlNames().stream(), Stream.of(VIPS, HOOKS, PROVIDER, AllowedCommands.KEY))
+        return Stream.concat(
+                        ConfigKey.yamlNames().stream(),
+                        Stream.of(VIPS, HOOKS, UnitSettings.KEY, PROVIDER, AllowedCommands.KEY))
                 .toList();
     }
 
@@ -242,6 +257,11 @@ final class YamlSettings {
     private void addHook(String vip, YamlValue value) {
         readObject(HOOKS + "." + vip, value, HOOK_FIELDS, YamlSettings::readHook)
                 .ifPresent(hook -> hooks.put(vip, hook));
+    }
+
+    private void addUnits(String vip, YamlValue value) {
+        readObject(UnitSettings.KEY + "." + vip, value, UnitSettings.FIELDS, unitSettings::read)
+                .ifPresent(group -> units.put(vip, group));
     }
 
     private static Hook readHook(ObjectFields fields) {

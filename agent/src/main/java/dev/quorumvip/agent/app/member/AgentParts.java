@@ -25,6 +25,7 @@ import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.serving.local.HolderParts;
+import dev.quorumvip.agent.serving.unit.UnitSupervisor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -56,6 +57,7 @@ public record AgentParts(
         Duration downgradeWindow,
         EligibilityReporter.Checks checks,
         HookWatch hooks,
+        UnitSupervisor units,
         FindingBoard findings,
         AgentMetrics metrics)
         implements HolderParts {}

@@ -88,6 +88,7 @@ public final class Assembly {
                 settings.downgradeWindow(),
                 programs.checks(),
                 programs.hooks(),
+                programs.units(),
                 programs.findings(),
                 metrics);
     }

@@ -403,7 +403,9 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     @Override
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> released = holder.stop();
-        Duration handBack = HAND_BACK.plus(parts.consensus().slowestSync().multipliedBy(HAND_BACK_SYNCS));
+        Duration handBack = HAND_BACK
+                .plus(parts.consensus().slowestSync().multipliedBy(HAND_BACK_SYNCS))
+                .plus(holder.units().longestStop());
         parts.loop().after(handBack, () -> released.completeExceptionally(new TimeoutException()));
         CompletableFuture<Void> mayExit = departure.begin(session.epoch(), session.voters());
         return CompletableFuture.allOf(

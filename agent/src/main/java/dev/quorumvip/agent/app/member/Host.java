@@ -24,6 +24,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePorts;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.local.ClientConnections;
 import dev.quorumvip.agent.serving.local.Fence;
+import dev.quorumvip.agent.serving.unit.UnitSupervisor;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -66,16 +67,17 @@ public record Host(
     }
 
     /**
-     * The components that run outside the event loop: advertisers other than layer 2, health checks and hooks. They report to
+     * The components that run outside the event loop: advertisers other than layer 2, health checks, hooks and units. They report to
      * {@code findings}.
      */
     public record Programs(
             Map<Advertise, Advertiser.Factory> advertisers,
             EligibilityReporter.Checks checks,
             HookWatch hooks,
+            UnitSupervisor units,
             FindingBoard findings) {
         public static Programs none() {
-            return new Programs(Map.of(), vips -> {}, HookWatch.none(), new FindingBoard());
+            return new Programs(Map.of(), vips -> {}, HookWatch.none(), UnitSupervisor.NONE, new FindingBoard());
         }
     }
 

@@ -18,6 +18,7 @@ import dev.quorumvip.agent.linux.probe.HealthMonitor;
 import dev.quorumvip.agent.linux.process.Administrators;
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.linux.process.RealTimeThreads;
+import dev.quorumvip.agent.linux.process.SystemdUnits;
 import dev.quorumvip.agent.linux.process.ThreadPriority;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.MonotonicClock;
@@ -241,8 +242,10 @@ public final class Agent implements AutoCloseable {
                             layer.layer(), () -> kernel.fence().isArmed(layer.layer())));
 
             HealthMonitor health = healthMonitor(faults);
+            SystemdUnits units = resources.add(new SystemdUnits(SystemdUnits.SOCKET, config.units(), clock));
+            units.start();
             Host.Programs beside =
-                    new Host.Programs(advertisers(linux, owner), vips -> check(health, vips), hooks, findings);
+                    new Host.Programs(advertisers(linux, owner), vips -> check(health, vips), hooks, units, findings);
             Host host = new Host(
                     self,
                     address,

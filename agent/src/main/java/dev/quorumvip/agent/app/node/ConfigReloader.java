@@ -94,6 +94,7 @@ public final class ConfigReloader {
         health.use(config.checkPolicy());
         parts.loop().deliver(() -> {
             parts.hooks().use(next.hooks().keySet());
+            member.get().ifPresent(in -> in.holder().units().retry());
             if (relabelled) {
                 parts.labels().clear();
                 parts.labels().putAll(next.labels());

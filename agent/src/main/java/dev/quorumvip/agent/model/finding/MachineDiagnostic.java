@@ -99,6 +99,18 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record HooksOfUnknownVips(List<String> names) implements MachineDiagnostic {}
 
+    record UnitsOfUnknownVips(List<String> names) implements MachineDiagnostic {}
+
+    record UnitsUnusable(String vip, String error) implements MachineDiagnostic {}
+
+    /** The cluster's feature level has no claims of units. */
+    record UnitsNeedLevel(List<String> vips) implements MachineDiagnostic {}
+
+    record UnitFailed(String vip, String error) implements MachineDiagnostic {}
+
+    /** This node holds the VIP, and the former holder's units may still run. */
+    record UnitsWait(String vip) implements MachineDiagnostic {}
+
     /** @param served whether the address is attached to this node, or was last seen here */
     record ProviderFails(String vip, boolean served) implements MachineDiagnostic {}
 

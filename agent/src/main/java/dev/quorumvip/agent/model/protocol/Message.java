@@ -346,6 +346,10 @@ public sealed interface Message {
         CANNOT_BIND,
         /** The node cannot send frames on the VIP's interface. The node is a last resort. */
         CANNOT_ANNOUNCE,
+        /** The node cannot control the VIP's units. Needs level 6. */
+        UNITS_UNUSABLE,
+        /** One of the VIP's units has recently failed on the node. Needs level 6. */
+        UNIT_FAILED,
         /** The role check has no result yet. */
         ROLE_UNCHECKED,
         /** The role check fails. */

@@ -49,7 +49,9 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.CANNOT_ANNOUNCE,
                     InabilityReason.ROLE_UNCHECKED,
                     InabilityReason.NO_ROLE,
-                    InabilityReason.NO_ROLE_YET));
+                    InabilityReason.NO_ROLE_YET,
+                    InabilityReason.UNITS_UNUSABLE,
+                    InabilityReason.UNIT_FAILED));
 
     static final WireCodes<PeerState> PEER_STATE = new WireCodes<>(
             "peer state",

@@ -35,6 +35,7 @@ import java.util.function.Consumer;
  * @param lastGrant the number of the newest assignment, 0 for none
  * @param raisedLevel the feature level, once it is above the first
  * @param founding who gets the secret without a token; empty if nobody does
+ * @param units the systemd units that holders may be running; empty before the first claim
  */
 public record ClusterState(
         Optional<UUID> clusterId,
@@ -49,7 +50,8 @@ public record ClusterState(
         long lastDefinition,
         long lastGrant,
         @LeftOutWhenEmpty Optional<FeatureLevel> raisedLevel,
-        @LeftOutWhenEmpty Optional<FoundingWindow> founding) {
+        @LeftOutWhenEmpty Optional<FoundingWindow> founding,
+        @LeftOutWhenEmpty Optional<UnitClaims> units) {
 
     public ClusterState {
         members = Collections.unmodifiableSortedMap(members);
@@ -71,6 +73,7 @@ public record ClusterState(
                 0,
                 0,
                 0,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -154,6 +157,8 @@ public record ClusterState(
             case Command.Revoke c -> VipRules.revoke(this, c);
             case Command.Release c -> VipRules.release(this, c);
             case Command.ConfirmAmendment c -> VipRules.confirm(this, c);
+            case Command.ClaimUnits c -> UnitClaims.claim(this, c);
+            case Command.AwaitLostUnits c -> UnitClaims.awaitLost(this, c);
             case Command.RecordTiming c -> VipRules.recordTiming(this, c);
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);
             case Command.RecordClaimants c -> VipRules.recordClaimants(this, c);
@@ -280,6 +285,10 @@ public record ClusterState(
         });
     }
 
+    ClusterState withUnits(UnitClaims next) {
+        return with(copy -> copy.units = Optional.of(next));
+    }
+
     ClusterState withVip(Vip vip) {
         return withVips(table().with(vip), lastGrant);
     }
@@ -356,6 +365,7 @@ public record ClusterState(
         private long lastGrant;
         private Optional<FeatureLevel> raisedLevel;
         private Optional<FoundingWindow> founding;
+        private Optional<UnitClaims> units;
 
         Copy(ClusterState from) {
             this.clusterId = from.clusterId;
@@ -371,6 +381,7 @@ public record ClusterState(
             this.lastGrant = from.lastGrant;
             this.raisedLevel = from.raisedLevel;
             this.founding = from.founding;
+            this.units = from.units;
         }
 
         ClusterState done() {
@@ -387,7 +398,8 @@ public record ClusterState(
                     lastDefinition,
                     lastGrant,
                     raisedLevel,
-                    founding);
+                    founding,
+                    units);
         }
     }
 }

@@ -283,6 +283,30 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * The holder is about to start the VIP's units. Refused unless all claims that precede this one are abandoned and listed.
+     *
+     * @param stopped the abandoned claims for whose stop time the holder has waited
+     */
+    record ClaimUnits(UnitClaim claim, List<GrantNumber> stopped) implements Command {
+        public ClaimUnits {
+            stopped = List.copyOf(stopped);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
+    /** After a recovery: the lost cluster's units may run for this long, so the first claim has to wait. */
+    record AwaitLostUnits(long stopMillis) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
     /** Records how long the move with this grant took, for display. */
     record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {}
 

@@ -209,8 +209,9 @@ final class VipRules {
         // The revocation's reason takes precedence over the holder's reason for the release.
         TransitionReason reason =
                 vip.assignment().flatMap(Assignment::revokedBecause).orElse(c.reason());
-        return ClusterState.accept(
-                vip.deleted() ? state.withoutVip(vip.name()) : state.withVip(vip.withoutAssignment(reason)));
+        return ClusterState.accept(UnitClaims.released(
+                vip.deleted() ? state.withoutVip(vip.name()) : state.withVip(vip.withoutAssignment(reason)),
+                c.grant()));
     }
 
     /** A confirmation of an older amendment does not cover addresses that were removed later. */
@@ -229,7 +230,7 @@ final class VipRules {
     }
 
     /** The VIP that is assigned under a grant. It may have been renamed since its holder learned the name. */
-    private static @Nullable Vip granted(ClusterState state, String name, GrantNumber grant) {
+    static @Nullable Vip granted(ClusterState state, String name, GrantNumber grant) {
         return state.vip(name)
                 .filter(vip -> assignedUnder(vip, grant))
                 .or(() -> state.vips().values().stream()

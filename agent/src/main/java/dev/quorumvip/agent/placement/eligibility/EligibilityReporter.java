@@ -100,6 +100,7 @@ public final class EligibilityReporter {
     private Map<String, InabilityReason> unadvertised = Map.of();
     private Map<String, InabilityReason> unrehearsed = Map.of();
     private Map<String, InabilityReason> unfiltered = Map.of();
+    private Map<String, InabilityReason> ofUnits = Map.of();
     private long newest;
     private long sequence;
 
@@ -219,6 +220,14 @@ public final class EligibilityReporter {
         }
     }
 
+    /** Sets the VIPs whose units this node cannot run. */
+    public void cannotRunUnits(Map<String, InabilityReason> now) {
+        if (!now.equals(ofUnits)) {
+            ofUnits = now;
+            changed();
+        }
+    }
+
     /** Records a health change, including when the checks started to fail. */
     public void healthChanged(VipChange change) {
         failingSince.remove(change.vip());
@@ -290,6 +299,7 @@ public final class EligibilityReporter {
     private void changed() {
         if (sequence > 0
                 || !unrehearsed.isEmpty()
+                || !ofUnits.isEmpty()
                 || definitions.values().stream()
                         .map(Defined::definition)
                         .anyMatch(d -> d.needsEligibility() || !d.ports().isEmpty())) {
@@ -362,6 +372,9 @@ public final class EligibilityReporter {
         }
         if (nowhere.contains(name)) {
             return Optional.of(InabilityReason.NO_INTERFACE);
+        }
+        if (ofUnits.containsKey(name)) {
+            return Optional.of(ofUnits.get(name));
         }
         Optional<InabilityReason> filter = Optional.ofNullable(unfiltered.get(name));
         if (filter.filter(why -> why != InabilityReason.UNCHECKED).isPresent()) {

@@ -60,7 +60,13 @@ public final class DefinitionRestorer {
         } else if (saved.drained()) {
             settings.add(new Command.DrainMember(self, true));
         }
-        propose(settings, () -> restoreFrom(founds ? 0 : saved.vips().size()));
+        // The leader accepts this only after the level was raised.
+        List<Command> units = founds && saved.level() >= FeatureLevel.SIXTH.value()
+                ? List.of(new Command.AwaitLostUnits(saved.unitStopMillis().orElse(0L)))
+                : List.of();
+        propose(
+                settings,
+                () -> propose(units, () -> restoreFrom(founds ? 0 : saved.vips().size())));
     }
 
     private void restoreFrom(int first) {

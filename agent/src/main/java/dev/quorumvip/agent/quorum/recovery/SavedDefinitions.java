@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.UnitClaims;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param labels this node's labels, if they were set from outside its configuration
  * @param drained whether this node is drained
  * @param lastNumber the highest grant number or revision that this node has seen; empty if it is not known
+ * @param unitStopMillis the longest stop time of units in the cluster; empty if it has had none
  */
 public record SavedDefinitions(
         UUID clusterId,
@@ -48,7 +50,8 @@ public record SavedDefinitions(
         List<Member> members,
         Optional<Map<String, String>> labels,
         boolean drained,
-        @LeftOutWhenEmpty Optional<Long> lastNumber) {
+        @LeftOutWhenEmpty Optional<Long> lastNumber,
+        @LeftOutWhenEmpty Optional<Long> unitStopMillis) {
     /** A copy is not rewritten for each grant, so its {@code lastNumber} may lag by this much. */
     private static final long NUMBER_LAG = 1_000;
 
@@ -107,7 +110,8 @@ public record SavedDefinitions(
                         .toList(),
                 own.filter(m -> m.labelled()).map(m -> m.labels()),
                 own.filter(m -> m.drained()).isPresent(),
-                Optional.of(Math.max(state.lastGrant(), state.lastDefinition())));
+                Optional.of(Math.max(state.lastGrant(), state.lastDefinition())),
+                state.units().map(UnitClaims::longestStopMillis));
     }
 
     /** The newer of the cluster's definitions in a node's log and in its saved copy; empty if neither has any. */
@@ -125,7 +129,17 @@ public record SavedDefinitions(
     /** Empty definitions, for a node that knows nothing about its cluster. */
     public static SavedDefinitions none(UUID clusterId) {
         return new SavedDefinitions(
-                clusterId, 0, 1, 0, List.of(), 0, List.of(), Optional.empty(), false, Optional.empty());
+                clusterId,
+                0,
+                1,
+                0,
+                List.of(),
+                0,
+                List.of(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Whether this is so similar to {@code other} that the copy on disk need not be rewritten. */
@@ -136,7 +150,17 @@ public record SavedDefinitions(
 
     private SavedDefinitions with(long index, List<Member> known, Optional<Long> number) {
         return new SavedDefinitions(
-                clusterId, index, level, keptEven, vips, voterSetVersion, known, labels, drained, number);
+                clusterId,
+                index,
+                level,
+                keptEven,
+                vips,
+                voterSetVersion,
+                known,
+                labels,
+                drained,
+                number,
+                unitStopMillis);
     }
 
     /** A digest that is equal on nodes with the same definitions, even across releases. */

@@ -17,11 +17,12 @@ import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
+import dev.quorumvip.agent.serving.unit.VipUnits;
 import java.time.Duration;
 import java.util.Map;
 
 /** The components that an agent needs to hold VIPs and report on them. */
-public interface HolderParts extends NodeParts {
+public interface HolderParts extends NodeParts, VipUnits.Parts {
     MonotonicClock clock();
 
     @Override
@@ -58,6 +59,7 @@ public interface HolderParts extends NodeParts {
     HookWatch hooks();
 
     /** Collects the components' findings about this machine. */
+    @Override
     FindingBoard findings();
 
     HolderMetrics metrics();

@@ -39,6 +39,7 @@ import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.serving.unit.VipUnits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -72,6 +73,8 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     /** How long a stopping node keeps serving after it has announced its stop. */
     private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
 
+    private static final String STOPPING = "this agent is stopping";
+
     private final HolderParts parts;
     private final SessionClient session;
     private final HolderReports messenger;
@@ -94,6 +97,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     private final LeaseLog leaseLog;
     private final FenceOutage fenceOutage;
     private final Rehearsal rehearsal;
+    private final VipUnits units;
     private final Alarm deadline;
     private final Alarm announcements;
     private final Alarm interfaces;
@@ -123,6 +127,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         this.states = states;
         this.ports = new PortLimits(parts, this::portsChanged);
         this.ready = new ReadyVips(ports);
+        this.units = new VipUnits(parts, session, this::unitsChanged);
         this.advertiser = new Advertisers(
                 new Layer2Advertiser(parts.announcer(), this::segment), parts.advertisers(), ready::of, this);
         this.keeper = new AddressKeeper(
@@ -168,6 +173,11 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     public void start() {
         usable = keeper.interfaceUsable();
         rehearsal.soon();
+        units.start();
+    }
+
+    public VipUnits units() {
+        return units;
     }
 
     public AddressKeeper keeper() {
@@ -325,15 +335,24 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         session.renew();
         CompletableFuture<Void> announced = new CompletableFuture<>();
         parts.loop().after(keeper.held().isEmpty() ? Duration.ZERO : ANNOUNCES_STOP, () -> announced.complete(null));
-        return announced.thenCompose(done -> giveBackAll(lease));
+        return announced.thenCompose(done -> stopUnits()).thenCompose(done -> giveBackAll(lease));
+    }
+
+    /** VIPs without units do not wait. */
+    private CompletableFuture<Void> stopUnits() {
+        givesBackAll = true;
+        CompletableFuture<Void> stopped = units.stop();
+        if (!stopped.isDone()) {
+            bringInLine();
+        }
+        return stopped;
     }
 
     private CompletableFuture<Void> giveBackAll(@Nullable SessionLease lease) {
-        givesBackAll = true;
         CompletableFuture<Void> handedOver = new CompletableFuture<>();
         advertiser.handOver(
                 keeper.held().stream().map(held -> held.vip().grant()).toList(), () -> handedOver.complete(null));
-        keeper.letGoAll("this agent is stopping");
+        keeper.letGoAll(STOPPING);
         if (lease != null) {
             session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
         }
@@ -352,21 +371,19 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     @Override
     public void bringInLine() {
-        List<AssignedVip> revoked = session.book().revoked();
+        List<AssignedVip> revoked = units.withoutRunningUnits(session.book().revoked());
         if (!revoked.isEmpty()) {
             downtimes.revoked(revoked);
-            List<GrantNumber> grants = revoked.stream().map(AssignedVip::grant).toList();
-            advertiser.handOver(grants, () -> {});
-            keeper.letGo(grants, "revoked");
-            revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
+            handOver(revoked, "revoked", TransitionReason.VIP_CHANGED);
         }
+        handOver(units.withoutRunningUnits(units.renamed()), "renamed", TransitionReason.VIP_CHANGED);
         if (givesBackAll) {
-            session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
+            handOver(units.withoutRunningUnits(session.book().all()), STOPPING, TransitionReason.NODE_STOPPING);
         }
         List<AssignedVip> wanted = session.wanted();
         takeovers.learned(wanted);
         boolean roundTooOld = keeper.keep(bindable(), session.lease());
-        if (knownVips.isEmpty() || ready.lacksDefinition()) {
+        if (knownVips.isEmpty() || ready.lacksDefinition() || units.waits()) {
             states.needed();
         }
         for (AssignedVip vip : ready.hopeless(parts.loop().now())) {
@@ -386,12 +403,26 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         announce();
     }
 
+    private void handOver(List<AssignedVip> vips, String why, TransitionReason reason) {
+        if (!vips.isEmpty()) {
+            List<GrantNumber> grants = vips.stream().map(AssignedVip::grant).toList();
+            advertiser.handOver(grants, () -> {});
+            keeper.letGo(grants, why);
+            vips.forEach(vip -> giveBack(vip, reason));
+        }
+    }
+
+    private void unitsChanged() {
+        abilities.cannotRunUnits(units.inabilities());
+        bringInLine();
+    }
+
     private List<AssignedVip> bindable() {
         return advertiser.advertisable(readyVips());
     }
 
     private List<AssignedVip> readyVips() {
-        return ready.among(session.wanted(), keeper.held(), parts.loop().now());
+        return ready.among(units.bindable(), keeper.held(), parts.loop().now());
     }
 
     @Override
@@ -426,7 +457,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     @Override
     public void confirmed(Duration roundTrip, Duration marginLeft) {
         lateRounds.confirmed(roundTrip, parts.loop().now());
-
+        units.extend();
         if (followsLog()) {
             parts.fence().gates().coverageIsCurrent();
         }
@@ -441,6 +472,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         parts.journal().bound(() -> HeldVip.record(held));
         connections.holds(held);
         advertiser.holds(held);
+        units.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
             parts.metrics().healths(abilities.passing());
         }
@@ -565,6 +597,8 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
             return;
         }
         learned = state;
+        units.learn(state);
+        abilities.cannotRunUnits(units.inabilities());
         if (state.members() != before.members()) {
             segment.membersAre(state.members().values());
         }
@@ -621,13 +655,15 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         if (lease != null && session.release(vip.grant())) {
             CompletableFuture<Void> proposed = new CompletableFuture<>();
             withdrawals = CompletableFuture.allOf(withdrawals, proposed);
-            advertiser.afterWithdrawal(vip.grant(), () -> {
-                SessionLease now = session.lease();
-                if (now != null && now.session().equals(lease.session())) {
-                    releases.release(vip, lease.session(), reason);
-                }
-                proposed.complete(null);
-            });
+            units.afterStop(
+                    vip.grant(),
+                    () -> advertiser.afterWithdrawal(vip.grant(), () -> {
+                        SessionLease now = session.lease();
+                        if (now != null && now.session().equals(lease.session())) {
+                            releases.release(vip, lease.session(), reason);
+                        }
+                        proposed.complete(null);
+                    }));
         }
     }
 
@@ -702,6 +738,7 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     public void observeLease() {
         leaseLog.observe(mayHold(), stopping);
+        units.reconcile();
     }
 
     private void countHeld() {

@@ -172,6 +172,35 @@ final class MachineSection {
                 FindingCode.UNKNOWN_VIP.of(
                         "a hook refers to a virtual IP that does not exist: " + Names.listed(names),
                         "check the names with 'quorumvip vip list', and correct 'hooks' in the configuration file");
+            case MachineDiagnostic.UnitsOfUnknownVips(var names) ->
+                FindingCode.UNKNOWN_VIP.of(
+                        "units cannot run, because their virtual IP does not exist: " + Names.listed(names),
+                        "check the names with 'quorumvip vip list', and correct 'services' in the configuration file");
+            case MachineDiagnostic.UnitsUnusable(var vip, var error) ->
+                FindingCode.UNITS_UNUSABLE
+                        .of(
+                                "this node cannot hold " + vip + ", because it cannot control its units: " + error,
+                                "correct that, and run 'systemctl restart quorumvip'. Units need the systemd files of the package")
+                        .forVips(List.of(vip));
+            case MachineDiagnostic.UnitsNeedLevel(var vips) ->
+                FindingCode.UNITS_UNUSABLE
+                        .of(
+                                "this node cannot hold " + Names.vips(vips) + ", because units need a finished upgrade",
+                                "finish the upgrade. 'quorumvip status' says how")
+                        .forVips(vips);
+            case MachineDiagnostic.UnitFailed(var vip, var error) ->
+                FindingCode.UNIT_FAILED
+                        .of(
+                                "the units of " + vip + " have failed on this node: " + error,
+                                "read the unit's log with 'journalctl -u', and fix it. Then run 'systemctl reload quorumvip'")
+                        .forVips(List.of(vip));
+            case MachineDiagnostic.UnitsWait(var vip) ->
+                FindingCode.UNITS_WAITING
+                        .of(
+                                "the units of " + vip
+                                        + " have not started yet, because the former holder's may still run",
+                                "wait for the former holder's stop-time")
+                        .forVips(List.of(vip));
             case MachineDiagnostic.ProviderFails(var vip, var served) ->
                 providerFails(vip, served).forVips(List.of(vip));
             case MachineDiagnostic.ProviderContested(var vip, var served) ->

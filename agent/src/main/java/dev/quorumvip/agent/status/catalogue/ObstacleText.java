@@ -44,7 +44,7 @@ public final class ObstacleText {
             case ISOLATED -> "check the switch, and the switch port of " + nodes;
             case REACH_UNKNOWN ->
                 "check the switch port of " + nodes + ", unless the network isolates the members from each other";
-            case NOT_LIVE, FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE ->
+            case NOT_LIVE, FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE, UNITS_UNUSABLE, UNIT_FAILED ->
                 "see what 'quorumvip status' says about " + nodes;
             case DRAINED -> "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
             case NOT_LISTED, NOT_SELECTED -> "change the definition " + commands.byEditing();

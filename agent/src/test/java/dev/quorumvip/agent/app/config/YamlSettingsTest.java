@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.agent.serving.provider.Provider;
+import dev.quorumvip.agent.serving.unit.UnitGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class YamlSettingsTest {
     private final Path file;
@@ -255,6 +258,44 @@ class YamlSettingsTest {
                 .containsExactly("config (--config): is empty: specify the path of a YAML file, or remove the setting");
         assertThat(ConfigFixture.complete().env("QUORUMVIP_CONFIG", "a\0b").problems())
                 .containsExactly("config (QUORUMVIP_CONFIG): is not a path: Nul character not allowed: a\0b");
+    }
+
+    @Test
+    void readsTheUnitsOfVips() throws IOException {
+        write("""
+                services:
+                  nfs: {units: ['srv-my\\x2ddata.mount', nfs-server], stop-time: 1m}
+                  db: {units: [postgresql@15-main.service]}
+                """);
+
+        assertThat(ConfigFixture.complete().config(file.toString()).load().units())
+                .isEqualTo(UnitSettings.of(file))
+                .isEqualTo(Map.of(
+                        "nfs",
+                                new UnitGroup(
+                                        List.of("srv-my\\x2ddata.mount", "nfs-server.service"), Duration.ofMinutes(1)),
+                        "db", new UnitGroup(List.of("postgresql@15-main.service"), Duration.ofSeconds(10))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            services: {a: {}}                            | services.a.units     | is missing
+            services: {a: {units: []}}                   | services.a.units     | is missing
+            services: {a: {units: [x], stop-time: 1s}}   | services.a.stop-time | 3s
+            services: {a: {units: [x]}, b: {units: [x]}} | services.b.units[0]  | listed twice
+            services: {a: {units: [reboot.target]}}      | services.a.units[0]  | must be the name
+            services: {a: {units: [quorumvip]}}          | services.a.units[0]  | must be the name
+            services: {a: {units: [../x]}}               | services.a.units[0]  | must be the name
+            services: {a: {units: ['x y']}}              | services.a.units[0]  | must be the name
+            services: {a: {units: ['x*']}}               | services.a.units[0]  | must be the name
+            services: {a: {units: [x@.service]}}         | services.a.units[0]  | must be the name
+            units: [x]                                   | units                | services:
+            vips: {a: {address: 192.0.2.5, units: [x]}}  | vips.a.units         | units
+            """)
+    void refusesWrongUnits(String text, String key, String reason) throws IOException {
+        write(text);
+
+        assertThat(problems()).singleElement().asString().startsWith(key + " (").contains(reason);
     }
 
     private void write(String content) throws IOException {

@@ -144,7 +144,17 @@ class NodeDirectoryTest {
         data.membership().write(MEMBER);
         data.savedDefinitions()
                 .write(new SavedDefinitions(
-                        MEMBER.clusterId(), 5, 4, 0, vips, 0, List.of(), Optional.empty(), false, Optional.of(9L)));
+                        MEMBER.clusterId(),
+                        5,
+                        4,
+                        0,
+                        vips,
+                        0,
+                        List.of(),
+                        Optional.empty(),
+                        false,
+                        Optional.of(9L),
+                        Optional.empty()));
     }
 
     @Test

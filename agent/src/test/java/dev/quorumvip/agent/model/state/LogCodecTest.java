@@ -232,6 +232,26 @@ class LogCodecTest {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of()))).isEmpty();
     }
 
+    private static List<Command> units() {
+        return List.of(
+                new Command.AwaitLostUnits(10_000),
+                new Command.ClaimUnits(
+                        new UnitClaim("web", new GrantNumber(7), List.of("dnsmasq.service"), 3_000),
+                        List.of(new GrantNumber(1))));
+    }
+
+    @Test
+    void claimsOfUnitsComeBackFromEntriesAndSnapshots() throws Exception {
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(units()))).isEqualTo(units());
+        ClusterState state = ClusterState.unfounded()
+                .apply(founding().getFirst())
+                .state()
+                .apply(units().getFirst())
+                .state();
+        assertThat(UnitClaims.of(state).claims()).hasSize(1);
+        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+    }
+
     private static List<Command> founding() {
         return List.of(
                 new Command.Found(
@@ -264,7 +284,8 @@ class LogCodecTest {
 
     @Test
     void everyCommandIsInTheseTests() {
-        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions(), conditionsAndFloor(), founding())
+        List<Class<?>> tested = Stream.of(
+                        commands(), laterCommands(), transactions(), conditionsAndFloor(), founding(), units())
                 .flatMap(List::stream)
                 .<Class<?>>map(Command::getClass)
                 .distinct()

@@ -92,7 +92,7 @@ class MemberSurveyTest {
                 .map(id -> new SavedDefinitions.Member("n" + id, address(id), true, Optional.empty()))
                 .toList();
         SavedDefinitions copy = new SavedDefinitions(
-                CLUSTER, 7, 3, 0, List.of(), 0, members, Optional.empty(), false, Optional.empty());
+                CLUSTER, 7, 3, 0, List.of(), 0, members, Optional.empty(), false, Optional.empty(), Optional.empty());
         survey.addMembers(copy);
         survey.heard(C, address(C));
 
@@ -104,7 +104,17 @@ class MemberSurveyTest {
                 .map(id -> new SavedDefinitions.Member("n" + id, address(id), true, Optional.of(id.value())))
                 .toList();
         return new SavedDefinitions(
-                CLUSTER, 9, 3, 0, List.of(), version, members, Optional.empty(), false, Optional.empty());
+                CLUSTER,
+                9,
+                3,
+                0,
+                List.of(),
+                version,
+                members,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static NodeId[] nodes(String digits) {
