@@ -218,6 +218,7 @@ class StateLimitIT {
                 .filter(path -> path.getValue().has("get"))
                 .map(path -> path.getKey()
                         .replace("{name}", "v0")
+                        .replace("{file}", "page.js")
                         .replace("{id}", node.name())
                         .replace("/events", "/events?follow=false"))
                 .toList();
