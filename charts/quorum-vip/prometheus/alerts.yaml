@@ -138,7 +138,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: A virtual IP is not served, or an agent cannot confirm that it is
+          summary: A virtual IP is not served or not confirmed, or two machines have its role
           description: For the cause and the next step, run quorumvip status, or see the Healthy condition of the VirtualIPs.
       - alert: QuorumVipVerdictWarning
         expr: max by (cluster) (quorumvip_verdict) == 1
