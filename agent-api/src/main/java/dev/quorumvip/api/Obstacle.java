@@ -29,6 +29,8 @@ public enum Obstacle {
     FENCE_FAILING(Effect.EXCLUDES, "cannot control its kernel fence for the address"),
     CANNOT_BIND(Effect.EXCLUDES, "cannot bind the address"),
     CANNOT_ANNOUNCE(Effect.LAST_RESORT, "cannot send announcements"),
+    /** It answered other members only for its own address, as behind port security. */
+    UNANSWERED(Effect.LAST_RESORT, "did not answer for the virtual IP as its holder"),
     /** Another member got answers on the segment, and this one did not. */
     CUT_OFF(Effect.LAST_RESORT, "cannot reach any other machine on the network segment"),
     BIND_FAILED(Effect.EXCLUDES, "could not bind the address"),

@@ -64,6 +64,9 @@ class ArchitectureTest {
     private static final Set<String> ACTORS = Set.of(
             "EligibilityReporter",
             "ClaimRecorder",
+            "TrialExchange",
+            "DefinitionTrial",
+            "SubnetRecorder",
             "ConflictDetector",
             "Departure",
             "DiskRehearsal",
@@ -188,6 +191,7 @@ class ArchitectureTest {
             "UpgradeGate.received",
             "LifecycleMachine.beforeVotersAreKnown",
             "ClusterMember.receivedAboutClients",
+            "ClusterMember.receivedTrial",
             "RollbackWatch.received",
             // Removes the addresses and ends the process, on any thread.
             "FaultHandler.fault");

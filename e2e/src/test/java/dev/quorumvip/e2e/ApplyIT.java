@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** {@code quorumvip apply --prune} makes all changes or none, and its dry run says which. */
@@ -31,6 +34,19 @@ class ApplyIT extends SharedClusterFixture {
                 "b.address");
         assertRefused(file("vips: {a: {address: 10.77.0.60/24}, b: {address: 10.77.0.60/24}}"), "b.address");
         assertRefused(file("vips: {a: {address: 10.77.0.60/24, failoverProfile: fast}}"), "a.failoverProfile");
+        List<String> severalDatagrams =
+                IntStream.range(0, 200).mapToObj(i -> "10.88.0." + i).toList();
+        Map.of(
+                        "address: %s, interface: eht0, egress: {from: " + severalDatagrams + "}",
+                        "default.interface",
+                        "address: 10.7.0.50/24",
+                        "default.addresses",
+                        "address: %s, advertise: provider",
+                        "default.advertise",
+                        "address: %s, healthChecks: [{name: app, tcp: {port: 1}}]",
+                        "fails the check 'app'")
+                .forEach((fields, naming) ->
+                        assertOutage("vips: {default: {" + fields.formatted(cidr()) + "}}", naming));
         assertThat(names()).containsExactly("default");
 
         Path renamed = file("vips: {front: {address: %s}}".formatted(cidr()));
@@ -63,6 +79,12 @@ class ApplyIT extends SharedClusterFixture {
         assertThat(awaitMovedFrom(holder)).isEqualTo(other);
     }
 
+    private void assertOutage(String text, String naming) {
+        Programs.Outcome outcome = apply(assertDoesNotThrow(() -> file(text)), false);
+        assertThat(outcome.output()).contains("nothing was changed", "leaves no node", naming, "--force");
+        assertThat(outcome.succeeded()).isFalse();
+    }
+
     private void assertRefused(Path path, String naming) {
         for (boolean dryRun : List.of(true, false)) {
             Programs.Outcome outcome = apply(path, dryRun);
@@ -72,7 +94,7 @@ class ApplyIT extends SharedClusterFixture {
     }
 
     private Programs.Outcome apply(Path path, boolean dryRun) {
-        return cluster.cli(node(1), "apply", "-f", path.toString(), "--prune", "--dry-run=" + dryRun);
+        return cluster.cli(node(1), "apply", "-f", path.toString(), "--prune", "--timeout=20s", "--dry-run=" + dryRun);
     }
 
     private Path file(String text) throws IOException {

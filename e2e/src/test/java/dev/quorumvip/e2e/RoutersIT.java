@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,64 @@ class RoutersIT extends ClusterFixture {
         assertThat(vip("wan").path("transitions").asLong()).as("moves").isEqualTo(moves);
         awaitAnswer(wan.router(), PUBLIC);
         assertThat(vip("wan").path("unable").findValuesAsText("node")).containsExactlyInAnyOrder("n2", "n3");
+    }
+
+    @Test
+    void aGatewayMovesWhenItsOutsideInterfaceGoesDown() throws Exception {
+        String own = "\"addressInterfaces\":{\"%s\":\"%s\"}".formatted(PUBLIC, RoutedSegment.INTERFACE);
+        assertThat(put("wan", "\"addresses\":[\"%s/24\",\"%s/24\"],%s%s".formatted(FREE, PUBLIC, own, PREFERS_FIRST)))
+                .isEqualTo(202);
+        awaitHeld("wan", node(1));
+        awaitAnswer(wan.router(), PUBLIC);
+        awaitTrue(
+                "another node shows both interfaces",
+                () -> rest(node(2))
+                                .get("/v1/vips/wan")
+                                .json()
+                                .at("/holder/interfaces")
+                                .size()
+                        == 2);
+
+        node(1).namespace().ip("link", "set", RoutedSegment.INTERFACE, "down");
+        try {
+            awaitTrue(
+                    "the VIP answers elsewhere", () -> !hasAddress(node(1), FREE) && isAnswered(wan.router(), PUBLIC));
+            assertThat(hasAddress(node(1), PUBLIC)).isFalse();
+        } finally {
+            node(1).namespace().ip("link", "set", RoutedSegment.INTERFACE, "up");
+        }
+    }
+
+    @Test
+    void vipsLeaveAMachineWhosePortDropsTheirFrames() throws Exception {
+        String ipv6 = "fd00:99::5";
+        Programs.Outcome secured = nft(
+                node(1).namespace(),
+                "add table netdev port; add chain netdev port out { type filter hook egress device %s priority 0; };"
+                                .formatted(Node.INTERFACE)
+                        + " add rule netdev port out arp saddr ip " + FREE + " drop;"
+                        + " add rule netdev port out ip6 saddr " + ipv6 + " drop");
+        assertThat(secured.exitCode()).as(secured.output()).isZero();
+        try {
+            assertThat(put("lan1", "\"address\":\"" + FREE + "/24\"" + PREFERS_FIRST))
+                    .isEqualTo(202);
+            assertThat(put("lan2", "\"address\":\"" + ipv6 + "/64\"" + PREFERS_FIRST))
+                    .isEqualTo(202);
+            for (String vip : List.of("lan1", "lan2")) {
+                Awaitility.await(vip + " has left n1")
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> vip(vip).path("unable")
+                                        .toString()
+                                        .equals("[{\"node\":\"n1\",\"reason\":\"UNANSWERED\"}]")
+                                && List.of("n2", "n3")
+                                        .contains(vip(vip).at("/holder/name").asText()));
+            }
+            awaitAnswer(network.client(), FREE);
+        } finally {
+            nft(node(1).namespace(), "delete table netdev port");
+        }
+        move("lan1", node(1));
+        awaitHeld("lan1", node(1));
     }
 
     @Test

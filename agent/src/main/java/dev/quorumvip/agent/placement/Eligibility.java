@@ -51,7 +51,7 @@ public interface Eligibility {
     /** Why the node cannot hold any VIP, based on its renewals and its version. */
     Optional<Obstacle> ofNode(NodeId node);
 
-    /** The obstacle that the node reported for this VIP, or an obstacle for a missing report. */
+    /** The obstacle that the node or its observers reported for this VIP, or an obstacle for a missing report. */
     Optional<Obstacle> reported(NodeId node, Vip vip);
 
     /** The result of the VIP's role check on the node. Meaningful only if the VIP has such a check. */

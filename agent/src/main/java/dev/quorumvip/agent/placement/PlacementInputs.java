@@ -132,9 +132,14 @@ public final class PlacementInputs {
         @Override
         public Optional<Obstacle> reported(NodeId node, Vip vip) {
             Optional<AbilityReport> report = table.abilities(node, now).filter(known -> known.covers(vip.number()));
-            return report.isEmpty()
+            Optional<Obstacle> own = report.isEmpty()
                     ? Optional.of(Obstacle.UNREPORTED).filter(any -> needsReport(vip.definition()))
                     : report.get().inability(vip.number()).flatMap(PlacementInputs::obstacle);
+            // A user who moves the VIP to the node wants it tried again.
+            return own.or(() -> vip.observations()
+                    .unansweredOn(node)
+                    .filter(address -> !vip.target().equals(Optional.of(node)))
+                    .map(address -> Obstacle.UNANSWERED));
         }
 
         /**

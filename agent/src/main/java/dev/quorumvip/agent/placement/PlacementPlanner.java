@@ -471,7 +471,9 @@ public final class PlacementPlanner {
     }
 
     private boolean isDoubtful(NodeId node, Vip vip) {
-        return reports(node, vip, Obstacle.PROVIDER_FAILING) || reports(node, vip, Obstacle.CANNOT_ANNOUNCE);
+        return reports(node, vip, Obstacle.PROVIDER_FAILING)
+                || reports(node, vip, Obstacle.CANNOT_ANNOUNCE)
+                || reports(node, vip, Obstacle.UNANSWERED);
     }
 
     /** Whether the definition allows this holder. If not, the holder must release the VIP even if no other node can hold it. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +42,11 @@ public interface Advertiser {
     /** Why this machine cannot advertise such a VIP now. Such a VIP is not assigned to this node. */
     default Optional<InabilityReason> inability(VipDefinition vip) {
         return Optional.empty();
+    }
+
+    /** The same for a definition that is not in the log. */
+    default void tryOut(VipDefinition vip, Consumer<Optional<InabilityReason>> then) {
+        then.accept(inability(vip));
     }
 
     /** Which of the assigned VIPs this machine could advertise now. Only these are bound. */

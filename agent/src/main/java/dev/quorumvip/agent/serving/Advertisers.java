@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,6 +72,16 @@ public final class Advertisers implements Advertiser {
         }
         return Optional.of(
                 vip.advertise() == Advertise.ROUTE ? InabilityReason.NO_BGP_SESSION : InabilityReason.NO_PROVIDER);
+    }
+
+    @Override
+    public void tryOut(VipDefinition vip, Consumer<Optional<InabilityReason>> then) {
+        Advertiser advertiser = byMode.get(vip.advertise());
+        if (advertiser == null) {
+            then.accept(inability(vip));
+        } else {
+            advertiser.tryOut(vip, then);
+        }
     }
 
     /** Only layer 2 probes before it binds. The result is the same list object while nothing changes. */

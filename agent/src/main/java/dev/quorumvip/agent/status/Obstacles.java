@@ -29,6 +29,7 @@ public final class Obstacles {
                 ? Optional.empty()
                 : obstacles.stream()
                         .filter(Obstacle::needsAction)
+                        .filter(obstacle -> obstacle != Obstacle.UNANSWERED) // only a move shows that it is over
                         .findFirst()
                         .map(obstacle ->
                                 ObstacleText.refusedMove(vip.name(), vip.spec().owner() != null, to.name(), obstacle));

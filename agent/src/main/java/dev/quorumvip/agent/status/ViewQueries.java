@@ -194,6 +194,7 @@ public final class ViewQueries implements StateCopy.Source {
                 false,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

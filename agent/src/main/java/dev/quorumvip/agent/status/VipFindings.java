@@ -165,6 +165,9 @@ public final class VipFindings {
         if (stay.isEmpty() && isPaused(vip)) {
             add(vip, new VipTrouble.Paused(true));
         }
+        if (own.contains(Obstacle.UNANSWERED)) {
+            add(vip, new VipTrouble.Unanswered(holder));
+        }
         own.stream()
                 .filter(Obstacle::isOnlyDoubt)
                 .forEach(doubt -> add(vip, new VipTrouble.ReachUnknown(holder, doubt)));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArpRateSimulationTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** A real kernel also answers two observers a second. The simulated kernel does not. */
+    /** The kernel also answers two observers a second, which the mirror does not show. */
     private static final int KERNEL_REPLIES = 2;
 
     private final CalmCluster cluster = new CalmCluster(3, FailoverProfile.BALANCED, Optional::of);

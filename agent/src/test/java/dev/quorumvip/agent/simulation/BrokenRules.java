@@ -136,7 +136,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 vip.claimed(),
                 vip.conflict(),
                 vip.added(),
-                vip.claimants());
+                vip.claimants(),
+                vip.observed());
     }
 
     private static ClusterState with(ClusterState state, SortedMap<String, Vip> vips) {

@@ -80,7 +80,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 .startMember(SingleHolderSimulation.CLUSTER, known, this);
     }
 
-    /** A frame has left the interface. Nobody answers it. */
+    /** A frame has left the interface. */
     void sent(byte[] frame) {}
 
     void frameArrived(byte[] frame) {

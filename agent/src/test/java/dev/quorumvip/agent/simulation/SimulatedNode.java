@@ -146,6 +146,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
                     && (cluster.strangers.contains(probe.address())
                             || world.machines().stream()
                                     .anyMatch(other -> other != machine
+                                            && !world.segment.isSeparate() // there, the member answers
                                             && cluster.isCutOff(other) == cluster.isCutOff(machine)
                                             && other.kernel.serves(probe.address())))) {
                 world.time.after(

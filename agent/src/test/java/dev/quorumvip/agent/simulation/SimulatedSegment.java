@@ -1,6 +1,10 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashSet;
@@ -19,6 +23,13 @@ final class SimulatedSegment {
     private final VirtualTime time;
     private final Set<SimulatedMachine> deadPorts = new HashSet<>();
     private boolean separate;
+
+    /** Ports that drop the frames from VIPs, but not those from the machine itself. */
+    final Set<SimulatedMachine> securedPorts = new HashSet<>();
+
+    /** Ports at which the answers for VIPs do not arrive. */
+    final Set<SimulatedMachine> deafPorts = new HashSet<>();
+
     private BiConsumer<SimulatedMachine, byte[]> monitor = (from, frame) -> {};
 
     /** The {@code arp-rate-limit} of agents that start from now on. */
@@ -48,7 +59,9 @@ final class SimulatedSegment {
     }
 
     boolean clientReaches(InetAddress ip) {
-        return machines.stream().anyMatch(machine -> machine.kernel.serves(ip) && !deadPorts.contains(machine));
+        return machines.stream()
+                .anyMatch(machine ->
+                        machine.kernel.serves(ip) && !deadPorts.contains(machine) && !securedPorts.contains(machine));
     }
 
     /** Passes every frame that an agent sends to {@code monitor}. */
@@ -58,15 +71,47 @@ final class SimulatedSegment {
 
     void broadcast(SimulatedMachine from, byte[] frame) {
         monitor.accept(from, frame);
-        if (separate && !deadPorts.contains(from)) {
-            time.after(
-                    LATENCY,
-                    () -> machines.forEach(to -> {
-                        SimulatedLife life = to.life();
-                        if (life != null && to != from && !deadPorts.contains(to)) {
-                            to.run(life, (SimulatedLife.Arrival) () -> life.frameArrived(frame));
-                        }
-                    }));
+        if (!separate || deadPorts.contains(from)) {
+            return;
         }
+        NeighbourMessage message = read(frame);
+        if (message instanceof NeighbourClaim) {
+            claim(from, frame);
+            return;
+        }
+        deliver(from, frame, Set.of());
+        for (SimulatedMachine other : machines) {
+            if (other != from && !deadPorts.contains(other) && other.kernel.serves(message.address())) {
+                NeighbourPacket answer = NeighbourPacket.announcements(
+                                other.kernel.link().mac(), message.address(), false)
+                        .getLast();
+                claim(other, answer.toBytes());
+            }
+        }
+    }
+
+    private static NeighbourMessage read(byte[] frame) {
+        try {
+            return NeighbourMessage.read(frame);
+        } catch (PacketFormatException e) {
+            throw new AssertionError("an agent has sent an invalid frame", e);
+        }
+    }
+
+    private void claim(SimulatedMachine from, byte[] frame) {
+        if (!securedPorts.contains(from)) {
+            deliver(from, frame, deafPorts);
+        }
+    }
+
+    private void deliver(SimulatedMachine from, byte[] frame, Set<SimulatedMachine> except) {
+        time.after(
+                LATENCY,
+                () -> machines.forEach(to -> {
+                    SimulatedLife life = to.life();
+                    if (life != null && to != from && !deadPorts.contains(to) && !except.contains(to)) {
+                        to.run(life, (SimulatedLife.Arrival) () -> life.frameArrived(frame));
+                    }
+                }));
     }
 }

@@ -2,30 +2,30 @@ package dev.quorumvip.cli.vip;
 
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.storage.definition.DefinitionFiles;
+import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.ApplyRequest;
-import dev.quorumvip.api.MemberList;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.cli.command.CommandFailedException;
 import dev.quorumvip.cli.command.OutputOption;
 import dev.quorumvip.cli.command.PrintingCommand;
-import dev.quorumvip.cli.connection.ApiPaths;
 import dev.quorumvip.cli.connection.ConnectionOptions;
 import dev.quorumvip.cli.connection.FailureText;
+import dev.quorumvip.cli.text.TextTable;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.VipClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,8 +62,7 @@ public final class ApplyCommand extends PrintingCommand {
 
     @Option(
             names = "--force",
-            description =
-                    "Apply the changes even if 'nodes' or 'nodeSelector' leaves no node for a virtual IP that is served now.")
+            description = "Apply the changes even if they leave no node that can hold a virtual IP that is served now.")
     private boolean force;
 
     @Mixin
@@ -125,32 +124,31 @@ public final class ApplyCommand extends PrintingCommand {
                 results.add(ApplyReport.Vip.of(vip.name(), "deleted"));
             }
         }
-        if (!force) {
-            refuseOutages(client, there.values(), wanted);
+        List<Accepted> checked = check(client, plan);
+        List<String> outages = all(checked, Accepted::outages);
+        if (!force && !outages.isEmpty()) {
+            throw new CommandFailedException(
+                    (partly ? "some changes may have been applied" : "nothing was changed") + "\n  "
+                            + outages.stream().map(TextTable::clean).collect(Collectors.joining("\n  "))
+                            + "\nCorrect the files, or add --force");
         }
-        List<String> warnings = check(client, plan);
-        if (!dryRun) {
-            warnings = commit(client, plan);
-        }
+        List<String> warnings = new ArrayList<>(outages);
+        warnings.addAll(all(dryRun ? checked : commit(client, plan), Accepted::warnings));
         return ApplyReport.of(dryRun, results, warnings);
     }
 
-    private static void refuseOutages(AgentClient client, Collection<VipStatus> there, Map<String, VipSpec> wanted)
-            throws AgentCallException {
-        List<String> problems = OutageCheck.problems(
-                there, wanted, client.get(ApiPaths.MEMBERS, MemberList.class).members());
-        if (!problems.isEmpty()) {
-            throw new CommandFailedException(
-                    "nothing was changed\n  " + String.join("\n  ", problems) + "\nCorrect the files, or add --force");
-        }
+    private static List<String> all(List<Accepted> answers, Function<Accepted, @Nullable List<String>> texts) {
+        return answers.stream()
+                .flatMap(answer -> Objects.requireNonNullElse(texts.apply(answer), List.<String>of()).stream())
+                .toList();
     }
 
-    /** Lets the agent check all changes before the first is made. Returns its warnings. */
-    private List<String> check(AgentClient client, ApplyPlan plan) throws AgentCallException {
-        List<String> warnings = new ArrayList<>();
+    /** Lets the agent check all changes before the first is made. */
+    private List<Accepted> check(AgentClient client, ApplyPlan plan) throws AgentCallException {
+        List<Accepted> answers = new ArrayList<>();
         try {
             for (ApplyRequest request : plan.requests(true)) {
-                warnings.addAll(send(client, request));
+                answers.add(new VipClient(client).apply(request));
             }
         } catch (AgentCallException e) {
             if (e.unreachable() || e.hasReason(ProblemReason.TIMEOUT)) {
@@ -166,21 +164,17 @@ public final class ApplyCommand extends PrintingCommand {
             throw new CommandFailedException(
                     "nothing was changed\n  " + FailureText.of(e).replace("\n", "\n  "));
         }
-        return warnings;
+        return answers;
     }
 
-    private List<String> commit(AgentClient client, ApplyPlan plan) throws AgentCallException {
-        List<String> warnings = new ArrayList<>();
+    private List<Accepted> commit(AgentClient client, ApplyPlan plan) throws AgentCallException {
+        List<Accepted> answers = new ArrayList<>();
         List<ApplyRequest> requests = plan.requests(false);
         partly |= requests.size() > 1;
         for (ApplyRequest request : requests) {
-            warnings.addAll(send(client, request));
+            answers.add(new VipClient(client).apply(request));
         }
-        return warnings;
-    }
-
-    private static List<String> send(AgentClient client, ApplyRequest request) throws AgentCallException {
-        return Objects.requireNonNullElse(new VipClient(client).apply(request).warnings(), List.of());
+        return answers;
     }
 
     /** All problems of all files, before anything is done. */

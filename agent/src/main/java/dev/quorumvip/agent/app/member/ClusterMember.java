@@ -294,6 +294,8 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             case Message.Timings timings -> leader.timings().took(sender, timings);
             case Message.Downtimes said -> leader.timings().wereDown(sender, said);
             case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
+            case Message.Sighted sighted -> leader.sighted(sender, sighted);
+            case Message.Trial trial -> receivedTrial(from, trial);
             case Message.Settle settle -> parts.leaseVoter().settle(settle, reply -> messenger.send(from, reply));
             case Message.SettleReply reply -> leader.settleAnswered(sender, reply);
             case Message.SettleNotice notice -> leader.settleAnnounced(sender, notice);
@@ -311,6 +313,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
             }
             case Message.Beacon beacon -> session.learn(beacon.voters());
         }
+    }
+
+    private void receivedTrial(ClusterAddress from, Message.Trial trial) {
+        holder.trials().received(from, trial);
     }
 
     private void receivedAboutClients(NodeId sender, ClusterAddress from, Message.AboutClients about) {

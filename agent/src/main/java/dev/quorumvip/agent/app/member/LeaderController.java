@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.placement.AnswerBook;
 import dev.quorumvip.agent.placement.ClaimRecorder;
 import dev.quorumvip.agent.placement.ConflictBook;
 import dev.quorumvip.agent.placement.Eligibility;
@@ -33,6 +34,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -77,6 +79,7 @@ public final class LeaderController implements SessionExpiry.Listener {
     private final FeatureLevels levels;
     private final TimingRecorder timings;
     private final ClaimRecorder claims;
+    private final AnswerBook answers = new AnswerBook();
     private final SessionAges ages = new SessionAges();
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
@@ -347,6 +350,14 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
+    /** An observer reports whether a VIP's address is answered. Silence counts only once the holder has bound the VIP. */
+    public void sighted(NodeId sender, Message.Sighted sighted) {
+        Optional<Vip> vip = consensus.applied().state().vip(sighted.vip());
+        if (leading && vip.filter(inputs::arrived).isPresent()) {
+            answers.heard(sender, sighted, loop.now());
+        }
+    }
+
     /** A member reports the feature level that it supports. The member may now be eligible for more VIPs. */
     public void levelAnswered(NodeId member, Message.LevelReply reply) {
         levels.answered(member, reply);
@@ -426,6 +437,7 @@ public final class LeaderController implements SessionExpiry.Listener {
             timings.leadershipChanged();
             losses.clear();
             conflicts.begin(loop.now());
+            answers.clear();
             LOG.atInfo()
                     .addKeyValue("term", leadership.term())
                     .log(leading ? "this node leads" : "this node no longer leads");
@@ -464,6 +476,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
         Eligibility eligibility = inputs.at(after, node -> peers.within(node, eligibleSpan, now), now);
         commands.addAll(PlacementPlanner.plan(after, eligibility, self, wallClock.millis()));
+        commands.addAll(answers.commands(after, now));
         commands.addAll(conflicts.commands(after, now, wallClock.millis()));
         if (commands.isEmpty()) {
             return;

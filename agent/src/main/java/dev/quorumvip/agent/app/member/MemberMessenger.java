@@ -171,6 +171,11 @@ public final class MemberMessenger implements HolderReports {
     }
 
     @Override
+    public void tellAnswer(Message.Sighted sighted) {
+        toLeader(sighted);
+    }
+
+    @Override
     public void tellSegments(List<SegmentReach> segments) {
         report(
                 ReportKind.SEGMENTS,

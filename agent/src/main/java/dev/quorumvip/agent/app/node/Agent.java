@@ -22,7 +22,6 @@ import dev.quorumvip.agent.linux.process.SystemdUnits;
 import dev.quorumvip.agent.linux.process.ThreadPriority;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.MonotonicClock;
-import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.BoundRecord;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -244,8 +243,7 @@ public final class Agent implements AutoCloseable {
             HealthMonitor health = healthMonitor(faults);
             SystemdUnits units = resources.add(new SystemdUnits(SystemdUnits.SOCKET, config.units(), clock));
             units.start();
-            Host.Programs beside =
-                    new Host.Programs(advertisers(linux, owner), vips -> check(health, vips), hooks, units, findings);
+            Host.Programs beside = new Host.Programs(advertisers(linux, owner), health, hooks, units, findings);
             Host host = new Host(
                     self,
                     address,
@@ -479,13 +477,6 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Updates the health checks. Starts the monitor's thread only if a VIP has checks. */
-    private static void check(HealthMonitor health, Map<String, List<HealthCheck>> vips) {
-        if (!vips.isEmpty()) {
-            health.start();
-        }
-        health.update(vips);
-    }
-
     private static void await(CompletableFuture<?> started) throws AgentStartException {
         try {
             started.get(10, TimeUnit.SECONDS);

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.net.rest.ControlPlane;
+import dev.quorumvip.agent.placement.eligibility.Requirements;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.status.catalogue.Catalogue;
@@ -153,15 +154,15 @@ public final class ConfigReloader {
     }
 
     private Optional<Diagnostic> lacking(String name, VipDefinition vip, AgentConfig next, CheckPolicy policy) {
-        if (vip.selects(policy.node(), config.labels()) && !vip.selects(policy.node(), next.labels())) {
-            return Optional.of(new MachineDiagnostic.ReloadLosesVip(name, Optional.empty()));
-        }
-        return vip.healthChecks().stream()
-                .filter(check -> policy.appliesTo(check)
-                        && config.checkPolicy().refusal(check).isEmpty()
-                        && policy.refusal(check).isPresent())
-                .<Diagnostic>map(check -> new MachineDiagnostic.ReloadLosesVip(name, Optional.of(check.name())))
-                .findFirst();
+        List<Requirements.Unmet> before = Requirements.unmet(vip, config.labels(), config.checkPolicy());
+        return Requirements.unmet(vip, next.labels(), policy).stream()
+                .filter(unmet -> !before.contains(unmet))
+                .findFirst()
+                .map(unmet -> new MachineDiagnostic.ReloadLosesVip(
+                        name,
+                        unmet instanceof Requirements.Unmet.CheckRefused refused
+                                ? Optional.of(refused.check())
+                                : Optional.empty()));
     }
 
     /** Writes the labels to the log, until that succeeds. A node that is no member yet sends them when it opens its session. */

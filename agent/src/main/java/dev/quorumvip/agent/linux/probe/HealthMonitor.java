@@ -3,7 +3,9 @@ package dev.quorumvip.agent.linux.probe;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.placement.health.CheckRun;
+import dev.quorumvip.agent.placement.health.CheckRunner;
 import dev.quorumvip.agent.placement.health.CheckScheduler;
 import dev.quorumvip.agent.placement.health.CheckScheduler.CheckChange;
 import dev.quorumvip.agent.placement.health.CheckScheduler.HealthMetrics;
@@ -17,14 +19,18 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class is thread-safe.
  */
-public final class HealthMonitor implements AutoCloseable {
+public final class HealthMonitor implements EligibilityReporter.Checks, CheckRunner, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HealthMonitor.class);
 
     /** How long {@link #close} waits for running checks and for the listener. */
@@ -50,6 +56,8 @@ public final class HealthMonitor implements AutoCloseable {
     private final Map<HealthCheck, Probe> probes = new HashMap<>();
     private final Map<CheckRun, Thread> underWay = new HashMap<>();
     private Map<String, List<HealthCheck>> checked = Map.of();
+    private final Set<Thread> trials = new HashSet<>();
+    private CheckPolicy policy;
     private boolean closed;
 
     /**
@@ -71,6 +79,7 @@ public final class HealthMonitor implements AutoCloseable {
             RandomGenerator random,
             Consumer<Throwable> faults) {
         this.scheduler = new CheckScheduler(policy, metrics, random);
+        this.policy = policy;
         this.factory = factory;
         this.listener = listener;
         this.clock = clock;
@@ -105,8 +114,42 @@ public final class HealthMonitor implements AutoCloseable {
 
     /** Replaces the policy. Checks that become allowed or refused are restarted; the others continue. */
     public synchronized void use(CheckPolicy policy) {
+        this.policy = policy;
         scheduler.use(policy);
         update(checked);
+    }
+
+    /** Like {@link #update}, and starts the monitor once there is a check. */
+    @Override
+    public void watch(Map<String, List<HealthCheck>> vips) {
+        if (!vips.isEmpty()) {
+            start();
+        }
+        update(vips);
+    }
+
+    @Override
+    public Optional<CheckRunner> runner() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public synchronized CheckPolicy policy() {
+        return policy;
+    }
+
+    @Override
+    public synchronized void runOnce(HealthCheck check, Consumer<ProbeResult> then) {
+        Probe probe = factory.apply(check);
+        Thread runner = Threads.task("health-trial")
+                .unstarted(() -> check(check, probe, ended -> {
+                    synchronized (this) {
+                        trials.remove(Thread.currentThread());
+                    }
+                    then.accept(ended);
+                }));
+        trials.add(runner);
+        runner.start();
     }
 
     /** See {@link CheckScheduler#expedite}. */
@@ -130,7 +173,7 @@ public final class HealthMonitor implements AutoCloseable {
         List<Thread> running;
         synchronized (this) {
             closed = true;
-            running = List.copyOf(underWay.values());
+            running = Stream.concat(underWay.values().stream(), trials.stream()).toList();
             running.forEach(Thread::interrupt);
             notifyAll();
         }
@@ -193,12 +236,13 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void launch(CheckRun run) {
         Probe probe = probes.computeIfAbsent(run.check(), factory);
-        Thread runner = Threads.task("health-" + run.number()).unstarted(() -> check(run, probe));
+        Thread runner = Threads.task("health-" + run.number())
+                .unstarted(() -> check(run.check(), probe, result -> finished(run, result)));
         underWay.put(run, runner);
         runner.start();
     }
 
-    private void check(CheckRun run, Probe probe) {
+    private void check(HealthCheck check, Probe probe, Consumer<ProbeResult> ended) {
         long begun = clock.nanos();
         ProbeResult result = ProbeResult.failed("the check had an internal error", Duration.ZERO);
         try {
@@ -207,14 +251,11 @@ public final class HealthMonitor implements AutoCloseable {
             // The result is no longer needed: the check was removed, or the monitor is being closed.
             result = ProbeResult.failed("the check was cancelled", Duration.ofNanos(clock.nanos() - begun));
         } catch (RuntimeException e) {
-            log.atWarn()
-                    .addKeyValue("check", run.check().name())
-                    .setCause(e)
-                    .log("a health check had an internal error");
+            log.atWarn().addKeyValue("check", check.name()).setCause(e).log("a health check had an internal error");
             result = ProbeResult.failed(
                     "the check had an internal error (see the agent's log)", Duration.ofNanos(clock.nanos() - begun));
         } finally {
-            finished(run, result);
+            ended.accept(result);
         }
     }
 

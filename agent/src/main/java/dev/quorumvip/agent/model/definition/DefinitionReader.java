@@ -14,9 +14,11 @@ import dev.quorumvip.agent.model.definition.VipDefinition.Draft;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipAddressException;
 import dev.quorumvip.api.VipSpec;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +78,11 @@ public final class DefinitionReader {
     /** Reads a whole definition. An address without a prefix is a single address. */
     public static Reading read(JsonNode body) {
         return read(body, Subnets.NONE);
+    }
+
+    /** The same for JSON text. */
+    public static Reading parse(byte[] json) throws IOException {
+        return read(Json.read(json, JsonNode.class));
     }
 
     /** Reads a whole definition. An address without a prefix gets the prefix length of its subnet. */

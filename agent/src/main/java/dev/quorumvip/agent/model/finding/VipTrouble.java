@@ -32,6 +32,8 @@ public sealed interface VipTrouble {
 
     /** @param unavoidable whether the group has more VIPs than nodes, and this node has no more than its share */
     record NotApart(String group, String holder, boolean unavoidable) implements VipTrouble {}
+    /** Other members get answers from the holder for its own address, but not for the VIP. */
+    record Unanswered(String holder) implements VipTrouble {}
 
     record NoStandby(String holder) implements VipTrouble {}
 

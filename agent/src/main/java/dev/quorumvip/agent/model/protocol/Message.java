@@ -408,6 +408,14 @@ public sealed interface Message {
     record Claimant(InetAddress address, long mac, ConflictKind kind) {}
 
     /**
+     * An observer tells the leader the result of one query for an address of a VIP. From feature level 6.
+     *
+     * @param answered false only if no machine answered, although the holder answered the observer otherwise on that link
+     */
+    record Sighted(UUID clusterId, String vip, GrantNumber grant, InetAddress address, boolean answered)
+            implements InCluster {}
+
+    /**
      * A node reports to the voters the VIP addresses on its interfaces that no agent has added, so that the status can show them.
      * The message is repeated periodically, because it may be lost.
      */
@@ -523,6 +531,52 @@ public sealed interface Message {
 
     /** Nodes share the clients of their VIPs, so that connections can be reset when a VIP moves. */
     record AboutClients(UUID clusterId, ClientMessage body) implements InCluster {}
+
+    /** A member asks another whether it could hold a VIP with a definition that is not in the log. From feature level 6. */
+    sealed interface Trial extends InCluster {
+        /**
+         * One page of the question. All are repeated until the answer arrives.
+         *
+         * @param vip the name under which the VIP is served now
+         * @param page from 0
+         * @param text a part of the definition's JSON, in Base64
+         */
+        record Ask(UUID clusterId, long id, String vip, int page, int pages, String text) implements Trial {
+            public static final int LONGEST_TEXT = 850;
+
+            public Ask {
+                if (page < 0 || page >= pages) {
+                    throw new IllegalArgumentException("page " + page + " of " + pages);
+                }
+            }
+        }
+
+        /** @param objection empty if the node could hold the VIP */
+        record Reply(UUID clusterId, long id, Optional<Objection> objection) implements Trial {}
+    }
+
+    /**
+     * Why a node could not hold a VIP.
+     *
+     * @param detail for users: the address and interface, or the check and its result. It may be empty
+     */
+    record Objection(Cause cause, String detail) {
+        /** The part of the definition that the node objects to. */
+        public enum Cause {
+            NOT_LISTED,
+            NOT_SELECTED,
+            PAUSED,
+            OTHER_TIMING,
+            NO_INTERFACE,
+            NO_SUBNET,
+            CANNOT_BIND,
+            NO_FILTER,
+            NO_PROVIDER,
+            NO_BGP_SESSION,
+            CHECK_FAILS,
+            NOT_TRIED
+        }
+    }
 
     /** A member tells a node that sends no renewals where the cluster is. */
     record Beacon(UUID clusterId, VoterSet voters) implements InCluster {}

@@ -128,6 +128,23 @@ public final class MessageCodec {
             case Message.Downtimes m -> out.session(m.session()).list(m.downtimes(), out::downtime, "downtimes");
             case Message.Conflict m ->
                 out.session(m.session()).name(m.vip(), "VIP name").optional(m.claimant(), out::claimant);
+            case Message.Sighted m ->
+                out.name(m.vip(), "VIP name")
+                        .i64(m.grant().value())
+                        .ip(m.address())
+                        .flag(m.answered());
+            case Message.Trial.Ask m ->
+                out.i64(m.id())
+                        .name(m.vip(), "VIP name")
+                        .u8(m.page(), "page")
+                        .u8(m.pages(), "pages")
+                        .text(m.text(), Message.Trial.Ask.LONGEST_TEXT, "definition");
+            case Message.Trial.Reply m ->
+                out.i64(m.id())
+                        .optional(
+                                m.objection(),
+                                why -> out.code(WireCodes.OBJECTION, why.cause())
+                                        .text(why.detail(), MAX_DETAIL_BYTES, "reason"));
             case Message.AskLevel m -> out.level(m.level());
             case Message.LevelReply m ->
                 out.i64(m.epoch()).level(m.told()).level(m.readable()).flag(m.restarted());
@@ -236,6 +253,25 @@ public final class MessageCodec {
                         in.session(),
                         in.name("VIP name"),
                         in.optional("claimant", in::claimant));
+            case SIGHTED ->
+                new Message.Sighted(
+                        in.uuid("cluster id"), in.name("VIP name"), in.grant(), in.ip("address"), in.flag("answered"));
+            case TRIAL ->
+                new Message.Trial.Ask(
+                        in.uuid("cluster id"),
+                        in.i64("id"),
+                        in.name("VIP name"),
+                        in.u8("page"),
+                        in.u8("pages"),
+                        in.text(Message.Trial.Ask.LONGEST_TEXT, "definition"));
+            case TRIAL_REPLY ->
+                new Message.Trial.Reply(
+                        in.uuid("cluster id"),
+                        in.i64("id"),
+                        in.optional(
+                                "objection",
+                                () -> new Message.Objection(
+                                        in.code(WireCodes.OBJECTION), in.text(MAX_DETAIL_BYTES, "reason"))));
             case SEGMENTS ->
                 new Message.Segments(in.uuid("cluster id"), in.session(), in.list("segments", in::segment));
             case PROOFS -> new Message.Proofs(in.uuid("cluster id"), in.session(), in.proof());

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
+import dev.quorumvip.agent.model.protocol.Message.Objection;
 import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ConflictKind;
@@ -78,6 +79,22 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
 
     static final WireCodes<Reach> REACH =
             new WireCodes<>("reach", List.of(Reach.CONNECTED, Reach.UNSURE, Reach.CUT_OFF));
+
+    static final WireCodes<Objection.Cause> OBJECTION = new WireCodes<>(
+            "objection",
+            List.of(
+                    Objection.Cause.NOT_LISTED,
+                    Objection.Cause.NOT_SELECTED,
+                    Objection.Cause.PAUSED,
+                    Objection.Cause.OTHER_TIMING,
+                    Objection.Cause.NO_INTERFACE,
+                    Objection.Cause.NO_SUBNET,
+                    Objection.Cause.CANNOT_BIND,
+                    Objection.Cause.NO_FILTER,
+                    Objection.Cause.NO_PROVIDER,
+                    Objection.Cause.NO_BGP_SESSION,
+                    Objection.Cause.CHECK_FAILS,
+                    Objection.Cause.NOT_TRIED));
     static final WireCodes<ConflictPolicy> CONFLICT_POLICY =
             new WireCodes<>("conflict policy", List.of(ConflictPolicy.REFUSE, ConflictPolicy.REPORT));
 

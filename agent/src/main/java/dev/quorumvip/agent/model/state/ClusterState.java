@@ -163,6 +163,8 @@ public record ClusterState(
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);
             case Command.RecordClaimants c -> VipRules.recordClaimants(this, c);
             case Command.RecordStay c -> VipRules.recordStay(this, c);
+            case Command.RecordSeparateSubnets c -> VipRules.recordSeparateSubnets(this, c);
+            case Command.RecordUnanswered c -> VipRules.recordUnanswered(this, c);
             case Command.ReportConflict c -> VipRules.reportConflict(this, c);
         };
     }

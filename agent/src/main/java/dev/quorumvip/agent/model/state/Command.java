@@ -316,6 +316,31 @@ public sealed interface Command {
     /** Records why a VIP stays on a holder that it should leave, or that this is over. It is for display only. */
     record RecordStay(String vip, GrantNumber grant, Optional<Stay> stay) implements Command {}
 
+    /** Adds to {@link Observations#separate}, unless the definition has changed. */
+    record RecordSeparateSubnets(String vip, DefinitionNumber definition, List<InetAddress> addresses)
+            implements Command {
+        public RecordSeparateSubnets {
+            addresses = List.copyOf(addresses);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
+    /** Replaces {@link Observations#unanswered}, while the VIP is assigned under this grant. */
+    record RecordUnanswered(String vip, GrantNumber grant, List<Observations.Unanswered> nodes) implements Command {
+        public RecordUnanswered {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
     /**
      * Replaces a VIP's {@linkplain Vip#claimants claimants}.
      *

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *     while it probes these. Never an empty list, and never all addresses
  * @param claimants the nodes that may all have the role of its role check, sorted: they passed the check at the same time, or
  *     one took the VIP over from another. At least two
+ * @param observed empty instead of observations without content
  */
 public record Vip(
         String name,
@@ -47,7 +48,8 @@ public record Vip(
         boolean claimed,
         Optional<VipConflict> conflict,
         @LeftOutWhenEmpty Optional<List<InetAddress>> added,
-        @LeftOutWhenEmpty Optional<List<NodeId>> claimants) {
+        @LeftOutWhenEmpty Optional<List<NodeId>> claimants,
+        @LeftOutWhenEmpty Optional<Observations> observed) {
     static Vip defined(String name, DefinitionNumber number, VipDefinition definition) {
         return new Vip(
                 name,
@@ -61,6 +63,7 @@ public record Vip(
                 0,
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -79,6 +82,10 @@ public record Vip(
     /** Whether the node must not get the VIP, given these claimants. Of those, only the last holder may. */
     public boolean isBarred(NodeId node, List<NodeId> claiming) {
         return claiming.contains(node) && !lastHolder.equals(Optional.of(node));
+    }
+
+    public Observations observations() {
+        return observed.orElse(Observations.NONE);
     }
 
     /** Whether it is the address of a Kubernetes control plane. */
@@ -142,6 +149,7 @@ public record Vip(
             copy.added = Optional.of(news).filter(ips -> continues && !ips.isEmpty());
             copy.conflict = conflict.filter(c -> wanted.contains(c.address()));
             copy.claimants = claimants.filter(any -> next.roleCheck().isPresent());
+            copy.observations = deleted ? Observations.NONE : observations().keptFor(definition, next);
         });
     }
 
@@ -207,6 +215,10 @@ public record Vip(
             copy.unassignedBecause = Optional.empty();
             copy.transitions = transitions + 1;
             copy.lastTransition = Optional.of(transition);
+            // Only holding the VIP shows whether a port has been corrected.
+            copy.observations = observations()
+                    .withUnanswered(
+                            observations().unansweredExcept(next.session().node()));
         });
     }
 
@@ -233,6 +245,10 @@ public record Vip(
     /** Records why the holder keeps it, unless it was revoked in the meantime. */
     Vip withStay(Optional<Stay> stay) {
         return stands() ? with(copy -> copy.assignment = assignment.map(a -> a.withStay(stay))) : this;
+    }
+
+    Vip withObservations(Observations now) {
+        return with(copy -> copy.observations = now);
     }
 
     Vip withConflict(Optional<VipConflict> now) {
@@ -277,6 +293,7 @@ public record Vip(
         private Optional<VipConflict> conflict;
         private Optional<List<InetAddress>> added;
         private Optional<List<NodeId>> claimants;
+        private Observations observations;
 
         Copy(Vip from) {
             this.name = from.name;
@@ -293,6 +310,7 @@ public record Vip(
             this.conflict = from.conflict;
             this.added = from.added;
             this.claimants = from.claimants;
+            this.observations = from.observations();
         }
 
         Vip done() {
@@ -310,7 +328,8 @@ public record Vip(
                     claimed,
                     conflict,
                     added,
-                    claimants);
+                    claimants,
+                    Optional.of(observations).filter(any -> !any.equals(Observations.NONE)));
         }
     }
 }

@@ -278,6 +278,23 @@ final class VipRules {
                 : state.refuse(RefusalCause.NOT_AS_EXPECTED);
     }
 
+    static Applied recordSeparateSubnets(ClusterState state, Command.RecordSeparateSubnets c) {
+        return standing(state, c.vip())
+                .filter(vip -> vip.number().equals(c.definition()))
+                .map(vip -> ClusterState.accept(
+                        state.withVip(vip.withObservations(vip.observations().withSeparate(c.addresses())))))
+                .orElseGet(() -> state.refuse(RefusalCause.NOT_AS_EXPECTED));
+    }
+
+    static Applied recordUnanswered(ClusterState state, Command.RecordUnanswered c) {
+        Vip vip = state.vips().get(c.vip());
+        if (vip == null || !assignedUnder(vip, c.grant())) {
+            return state.refuse(RefusalCause.NOT_ASSIGNED);
+        }
+        Observations next = vip.observations().withUnanswered(c.nodes()).keptFor(vip.definition(), vip.definition());
+        return ClusterState.accept(state.withVip(vip.withObservations(next)));
+    }
+
     static Applied reportConflict(ClusterState state, Command.ReportConflict c) {
         Vip vip = state.vips().get(c.vip());
         if (vip == null || vip.deleted()) {

@@ -1,11 +1,17 @@
 package dev.quorumvip.agent.net.control;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
+import dev.quorumvip.agent.net.rest.HttpLimits;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
@@ -53,6 +59,9 @@ public final class LoopControlPlane extends AgentControlPlane {
 
     /** How long a status waits for the agents of silent members. Later answers appear in the next status. */
     private static final Duration ROUND_TRIP = Duration.ofMillis(100);
+
+    /** How long members may take to try definitions. It leaves a part of {@link HttpLimits#HANDLING} for the other checks. */
+    private static final Duration TRIALS = Duration.ofMillis(2_300);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
@@ -263,6 +272,24 @@ public final class LoopControlPlane extends AgentControlPlane {
     @Override
     List<String> strangeSubnets(String vip, List<VipAddress> addresses) {
         return waiter.orElse(loop.ask(() -> report.strangeSubnets(vip, addresses)), List::of);
+    }
+
+    @Override
+    public List<String> outages(VipChangeSet changes) throws ClusterUnavailableException {
+        boolean allAnswer = featureLevel().level() >= FeatureLevel.SIXTH.value();
+        OutageCheck.Members asked =
+                (member, vip, next) -> allAnswer || member.id() == parts.self().value()
+                        ? tryOn(ClusterAddress.parse(member.address()), vip, next)
+                        : CompletableFuture.completedFuture(Optional.empty());
+        return new OutageCheck(members(), asked, waiter, loop::now)
+                .problems(changes, vips().vips(), TRIALS.plus(HttpLimits.extraTime()));
+    }
+
+    private CompletableFuture<Optional<Message.Objection>> tryOn(
+            ClusterAddress member, String vip, VipDefinition next) {
+        CompletableFuture<Optional<Message.Objection>> answer = new CompletableFuture<>();
+        loop.deliver(() -> lifecycle.cluster().ifPresent(in -> in.holder().tryOn(member, vip, next, answer)));
+        return answer;
     }
 
     @Override

@@ -72,6 +72,9 @@ public interface ControlPlane extends Probes {
      */
     List<String> apply(VipChangeSet changes, List<ExpectVip> conditions, boolean dryRun) throws ControlPlaneException;
 
+    /** Which of these changes would leave a served VIP without a node, as texts for the user. It changes nothing. */
+    List<String> outages(VipChangeSet changes) throws ClusterUnavailableException;
+
     /**
      * Moves a VIP to a member.
      *

@@ -171,7 +171,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                                 "apply",
                                 "Create, replace, rename and delete virtual IPs in one transaction")
                         .body(ApplyRequest.class)
-                        .replies(200, Accepted.class, "The dry run found no problems")
+                        .replies(200, Accepted.class, "The changes are valid. Check outages before you make them")
                         .commits()
                         .errors(404, 409, 412),
                 this::apply);
@@ -282,9 +282,10 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
     private Response apply(Request request) throws ControlPlaneException {
         request.preconditions().refuse();
         ApplyBody asked = ApplyBody.read(request.body(), plane.nodeAddresses());
-        return Response.json(
-                asked.dryRun() ? 200 : 202,
-                Accepted.with(plane.apply(asked.changes(), asked.conditions(), asked.dryRun())));
+        Accepted accepted = Accepted.with(plane.apply(asked.changes(), asked.conditions(), asked.dryRun()));
+        return asked.dryRun()
+                ? Response.json(200, accepted.withOutages(plane.outages(asked.changes())))
+                : Response.json(202, accepted);
     }
 
     private Response deleteVip(Request request) throws ControlPlaneException {

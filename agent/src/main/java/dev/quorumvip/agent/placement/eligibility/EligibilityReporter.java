@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.placement.health.CheckRunner;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.VipHealth;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
@@ -51,6 +52,11 @@ public final class EligibilityReporter {
     public interface Checks {
         /** Replaces the set of checks to run, keyed by VIP name. */
         void watch(Map<String, List<HealthCheck>> vips);
+
+        /** Empty on a host that runs no real checks. */
+        default Optional<CheckRunner> runner() {
+            return Optional.empty();
+        }
     }
 
     /** Inspects this node's interfaces. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.nodes;
 
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.Downtime;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
@@ -24,6 +25,8 @@ public interface HolderReports {
     void tellDowntimes(List<Downtime> downtimes);
 
     void tellLeader(String vip, Optional<Claimant> claimant);
+
+    void tellAnswer(Message.Sighted sighted);
 
     void tellSegments(List<SegmentReach> segments);
 

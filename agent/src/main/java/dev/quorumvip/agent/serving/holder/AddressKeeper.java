@@ -19,6 +19,7 @@ import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -103,7 +104,7 @@ public final class AddressKeeper {
         this.keeping = new QuorumLossRetention(clock, plan, holdings, binder, rules, listener);
         this.ownFirst = new AddressOrder(addresses, clock, plan, holdings, binder);
         this.routes = new RouteKeeper(routes, addresses, links, clock, rules);
-        this.strays = new StrayAddresses(addresses, links, nodeDefault, holdings);
+        this.strays = new StrayAddresses(addresses, links, interfaces, holdings);
         this.lookedAt = clock.nanos() - LOOK_AGAIN.toNanos();
     }
 
@@ -150,6 +151,17 @@ public final class AddressKeeper {
         List<Link> all = interfaces.all(vips);
         holdings.list().forEach(held -> all.addAll(held.links()));
         return all;
+    }
+
+    public SeparateSubnets separateSubnets() {
+        return interfaces.separate();
+    }
+
+    /** Sets the addresses that need a subnet of their own according to the log. */
+    public void requireSubnets(Set<InetAddress> ips) {
+        if (interfaces.separate().recorded(ips)) {
+            places.lookAgain();
+        }
     }
 
     /** Addresses of VIPs that are on this machine without being held under its lease. */

@@ -49,6 +49,7 @@ final class InterfaceChooser {
     private final LinkTable links;
     private final AddressTable addresses;
     private final DefaultInterface nodeDefault;
+    private final SeparateSubnets separate = new SeparateSubnets();
     private int lastDefault = NOWHERE;
 
     InterfaceChooser(LinkTable links, AddressTable addresses, DefaultInterface nodeDefault) {
@@ -126,6 +127,10 @@ final class InterfaceChooser {
         Map<String, List<Link>> places = new LinkedHashMap<>();
         vips.forEach((name, vip) -> places.put(name, look.at(vip.interfaceChoice(), vip.addresses(), List.of())));
         return places;
+    }
+
+    SeparateSubnets separate() {
+        return separate;
     }
 
     /** Whether the node's default interface is there, up and connected. */
@@ -206,19 +211,36 @@ final class InterfaceChooser {
         }
 
         /**
-         * Chooses interfaces by subnet. An address whose subnet is on no interface follows the first address that has
-         * one, unless they were on different interfaces before.
+         * Chooses the interface with the narrowest subnet for each address. An address whose subnet is on no interface follows
+         * the first address that has one, unless it is known to belong elsewhere.
          */
         private List<Link> bySubnet(List<VipAddress> vip, List<Link> here) {
             List<Optional<Link>> own = new ArrayList<>();
+            Map<InetAddress, SeparateSubnets.Place> found = new HashMap<>();
+            boolean down = false;
             for (int i = 0; i < vip.size(); i++) {
                 InetAddress ip = vip.get(i).ip();
-                List<Link> fitting = having(address -> new Cidr(address.ip(), address.prefixLength()).hasInSubnet(ip))
+                Predicate<BoundAddress> fits = address ->
+                        new Cidr(address.ip(), address.prefixLength()).hasInSubnet(ip) && separate.accepts(ip, address);
+                int narrowest = others().stream()
+                        .filter(fits)
+                        .mapToInt(BoundAddress::prefixLength)
+                        .max()
+                        .orElse(0);
+                List<Link> fitting = having(fits.and(address -> address.prefixLength() == narrowest))
                         .toList();
                 own.add(oneOf(fitting.stream(), indexAt(here, i)));
-                if (own.getLast().isEmpty() && !fitting.isEmpty()) {
-                    return List.of();
+                down |= own.getLast().isEmpty() && !fitting.isEmpty();
+                // Every interface has the link-local subnet.
+                if (!ip.isLinkLocalAddress()) {
+                    own.getLast()
+                            .or(() -> fitting.stream().findFirst())
+                            .ifPresent(link -> found.put(ip, new SeparateSubnets.Place(link.index(), narrowest)));
                 }
+            }
+            separate.observe(found);
+            if (down) {
+                return List.of();
             }
             int first = IntStream.range(0, own.size())
                     .filter(i -> own.get(i).isPresent())
@@ -228,7 +250,10 @@ final class InterfaceChooser {
             for (int i = 0; i < vip.size(); i++) {
                 int before = indexAt(here, i);
                 boolean apart = first < 0 || before != indexAt(here, first);
-                Optional<Link> place = own.get(i).or(() -> apart ? stay(before) : own.get(first));
+                InetAddress ip = vip.get(i).ip();
+                Optional<Link> place = separate.needsOwnSubnet(ip)
+                        ? own.get(i).or(() -> stay(before).filter(link -> separate.wasOn(ip, before)))
+                        : own.get(i).or(() -> apart ? stay(before) : own.get(first));
                 if (place.isEmpty()) {
                     return List.of();
                 }

@@ -6,7 +6,6 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
-import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import java.io.IOException;
@@ -24,10 +23,10 @@ public final class StrayAddresses {
     private final InterfaceChooser interfaces;
     private final BindingTable holdings;
 
-    StrayAddresses(AddressTable addresses, LinkTable links, DefaultInterface nodeDefault, BindingTable holdings) {
+    StrayAddresses(AddressTable addresses, LinkTable links, InterfaceChooser interfaces, BindingTable holdings) {
         this.addresses = addresses;
         this.links = links;
-        this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);
+        this.interfaces = interfaces;
         this.holdings = holdings;
     }
 

@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.serving.local;
 
 import dev.quorumvip.agent.model.ClockSlew;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
@@ -90,6 +92,8 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     private final TakeoverReport takeovers;
     private final DowntimeReport downtimes;
     private final AmendmentConfirmer amendments;
+    private final SubnetRecorder subnets;
+    private final TrialExchange trials;
     private final HeldGauges heldGauges;
     private final ClientConnections connections;
     private final BindingLog bindings;
@@ -151,6 +155,12 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
+        this.subnets = new SubnetRecorder(parts.loop(), parts.consensus(), keeper);
+        this.trials = new TrialExchange(
+                parts.loop(),
+                parts.outbox(),
+                parts.address(),
+                new DefinitionTrial(parts, keeper, advertiser, () -> learned)::run);
         this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
         this.leaseLog = new LeaseLog(parts, session);
         this.fenceOutage = new FenceOutage(parts);
@@ -182,6 +192,19 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
 
     public AddressKeeper keeper() {
         return keeper;
+    }
+
+    public TrialExchange trials() {
+        return trials;
+    }
+
+    /** See {@link TrialExchange#ask}. */
+    public void tryOn(
+            ClusterAddress member,
+            String vip,
+            VipDefinition next,
+            CompletableFuture<Optional<Message.Objection>> answer) {
+        states.newest().state().clusterId().ifPresent(cluster -> trials.ask(cluster, member, vip, next, answer));
     }
 
     public BindingLog bindings() {
@@ -597,12 +620,16 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
             return;
         }
         learned = state;
+        subnets.learn(state);
         units.learn(state);
         abilities.cannotRunUnits(units.inabilities());
         if (state.members() != before.members()) {
             segment.membersAre(state.members().values());
         }
-        if (state.vips() != before.vips() || state.members() != before.members()) {
+        if (state.vips() != before.vips()
+                || state.members() != before.members()
+                || !state.voters().equals(before.voters())
+                || !state.level().equals(before.level())) {
             segment.learnClaims(state);
         }
         if (KnownVips.differ(before, state, parts.self())) {
@@ -753,6 +780,11 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
     @Override
     public void tellLeader(String vip, Optional<Claimant> claimant) {
         messenger.tellLeader(vip, claimant);
+    }
+
+    @Override
+    public void tellAnswer(Message.Sighted sighted) {
+        messenger.tellAnswer(sighted);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,6 +103,11 @@ public final class RouteAdvertiser implements Advertiser {
     @Override
     public Optional<InabilityReason> inability(VipDefinition vip) {
         return sessions.inability(vip);
+    }
+
+    @Override
+    public void tryOut(VipDefinition vip, Consumer<Optional<InabilityReason>> then) {
+        sessions.tryOut(vip, then);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +51,7 @@ final class SessionWatch {
     private boolean failing;
     private boolean missing = true;
     private long searchAt;
+    private CompletableFuture<Map<BgpPeer, Duration>> listing = CompletableFuture.completedFuture(Map.of());
 
     /** Null while that is not known. */
     private @Nullable Connected connected;
@@ -89,6 +92,28 @@ final class SessionWatch {
         return Optional.of(announced(vip, known.up) ? InabilityReason.UNCHECKED : InabilityReason.NO_BGP_SESSION);
     }
 
+    /** Works also while no VIP is routed, and so nothing is watched. */
+    void tryOut(VipDefinition vip, Consumer<Optional<InabilityReason>> then) {
+        if (!peers.needed()) {
+            then.accept(Optional.empty());
+            return;
+        }
+        loop.whenDone(
+                established(true),
+                (found, failure) -> then.accept(
+                        failure == null && announced(vip, below(DOWN, found))
+                                ? Optional.empty()
+                                : Optional.of(InabilityReason.NO_BGP_SESSION)));
+    }
+
+    /** Joins a listing that is under way, because only one may run. */
+    private CompletableFuture<Map<BgpPeer, Duration>> established(boolean search) {
+        if (listing.isDone()) {
+            listing = sessions.established(search);
+        }
+        return listing;
+    }
+
     private boolean announced(VipDefinition vip, Set<BgpPeer> by) {
         return vip.addresses().stream().allMatch(address -> peers.announce(address.ip(), by));
     }
@@ -103,7 +128,7 @@ final class SessionWatch {
         if (search) {
             searchAt = loop.now() + SEARCH.toNanos();
         }
-        loop.whenDone(sessions.established(search), (found, failure) -> {
+        loop.whenDone(established(search), (found, failure) -> {
             if (failure != null && !failing) {
                 LOG.atError()
                         .addKeyValue("reason", failure.getMessage())

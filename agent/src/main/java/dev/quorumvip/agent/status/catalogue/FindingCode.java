@@ -20,6 +20,7 @@ public enum FindingCode {
     OLDER_RELEASE(Severity.INFO),
     NAME_NOT_CHANGED(Severity.WARNING),
     VIP_UNASSIGNED(Severity.CRITICAL),
+    VIP_UNANSWERED(Severity.CRITICAL),
     VIP_MOVING(Severity.WARNING),
     VIP_PAUSED(Severity.WARNING),
     VIP_STAYS(Severity.WARNING),

@@ -19,6 +19,11 @@ public final class ObstacleText {
                 + Names.capitalized(remedy(obstacle, List.of(node), new VipCommands(List.of(vip), owned)));
     }
 
+    static String allowAddresses(String nodes) {
+        return "allow the virtual IP's addresses in the port security of " + nodes
+                + " (OpenStack: allowed address pairs; Proxmox: IP filter; switches: ARP inspection)";
+    }
+
     static String causes(Map<Obstacle, List<String>> obstacles) {
         return obstacles.entrySet().stream()
                 .map(entry -> Names.nodes(entry.getValue()) + " "
@@ -61,6 +66,7 @@ public final class ObstacleText {
             case NO_INTERFACE ->
                 "repair the interface on " + nodes + ", or exclude " + nodes + " from the virtual IP's nodes";
             case CUT_OFF -> "check the switch port of " + nodes;
+            case UNANSWERED -> allowAddresses(nodes) + ". Then try it with " + commands.move(names.getFirst());
             case NO_BGP_SESSION ->
                 "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes
                         + ". If the session is established, check the link to the router";

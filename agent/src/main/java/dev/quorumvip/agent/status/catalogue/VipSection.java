@@ -79,6 +79,12 @@ final class VipSection {
                         unavoidable
                                 ? "to keep them all apart, add a node"
                                 : "make another node eligible for one of them. They separate ten seconds later, unless they are paused or were moved there");
+            case VipTrouble.Unanswered(var holder) ->
+                FindingCode.VIP_UNANSWERED.of(
+                        "clients cannot reach " + Names.vips(vips) + " on node " + holder
+                                + ": other members get answers from the node, but not for that address. Port security"
+                                + " probably drops its frames",
+                        ObstacleText.allowAddresses("every member"));
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "

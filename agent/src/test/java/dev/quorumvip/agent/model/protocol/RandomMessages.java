@@ -119,6 +119,15 @@ public final class RandomMessages {
                         some(20, () -> new Message.Stray(vipAddress(), text(3))).toList());
             case TIMINGS ->
                 new Message.Timings(uuid(), session(), some(20, this::timing).toList());
+            case SIGHTED ->
+                new Message.Sighted(
+                        uuid(), text(12), timing().grant(), address().ip(), random.nextBoolean());
+            case TRIAL -> new Message.Trial.Ask(uuid(), anyLong(), text(12), random.nextInt(3), 3, text(40));
+            case TRIAL_REPLY ->
+                new Message.Trial.Reply(
+                        uuid(),
+                        anyLong(),
+                        maybe(() -> new Message.Objection(one(Message.Objection.Cause.values()), text(40))));
             case DOWNTIMES ->
                 new Message.Downtimes(
                         uuid(),

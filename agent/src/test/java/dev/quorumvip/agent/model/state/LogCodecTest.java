@@ -282,10 +282,31 @@ class LogCodecTest {
         }
     }
 
+    private static List<Command> observations() {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.5");
+        return List.of(
+                new Command.RecordSeparateSubnets("web", new DefinitionNumber(3), List.of(ip)),
+                new Command.RecordUnanswered(
+                        "web", new GrantNumber(7), List.of(new Observations.Unanswered(new NodeId(2), ip))));
+    }
+
+    @Test
+    void observationsComeBackAsTheyWereAndNeedLevelSix() throws Exception {
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(observations())))
+                .isEqualTo(observations())
+                .allMatch(command -> command.neededLevel().equals(FeatureLevel.SIXTH));
+    }
+
     @Test
     void everyCommandIsInTheseTests() {
         List<Class<?>> tested = Stream.of(
-                        commands(), laterCommands(), transactions(), conditionsAndFloor(), founding(), units())
+                        commands(),
+                        laterCommands(),
+                        transactions(),
+                        conditionsAndFloor(),
+                        founding(),
+                        units(),
+                        observations())
                 .flatMap(List::stream)
                 .<Class<?>>map(Command::getClass)
                 .distinct()

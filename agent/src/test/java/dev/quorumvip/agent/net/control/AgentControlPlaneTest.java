@@ -15,6 +15,7 @@ import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
@@ -282,6 +283,11 @@ class AgentControlPlaneTest {
 
     private AgentControlPlane planeThatSees(Optional<View> view) {
         return new AgentControlPlane(log, FailoverProfile.BALANCED.timing(), Waiter.BLOCKING) {
+            @Override
+            public List<String> outages(VipChangeSet changes) {
+                throw new UnsupportedOperationException();
+            }
+
             @Override
             public boolean expedite(String vip, String check) {
                 return false;

@@ -6,7 +6,9 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.VipChangeSet;
+import dev.quorumvip.agent.net.control.OutageCheck;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.CheckStatus;
@@ -47,6 +49,7 @@ import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -266,6 +270,13 @@ public final class FakeControlPlane implements ControlPlane {
         }
         specs.put(name, definition);
         return definition.warnings();
+    }
+
+    @Override
+    public List<String> outages(VipChangeSet changes) throws ClusterUnavailableException {
+        OutageCheck.Members able = (member, vip, next) -> CompletableFuture.completedFuture(Optional.empty());
+        return new OutageCheck(members(), able, Waiter.BLOCKING, System::nanoTime)
+                .problems(changes, vips().vips(), Duration.ZERO);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
@@ -19,6 +20,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -217,6 +219,63 @@ class InterfaceTrackerTest {
         change(unplugged);
         assertThat(bench.takeTold()).containsExactly("bound []", "cannot hold router: INTERFACE_LOST");
         assertThat(bench.keeper.interfacesFor(wanted)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "the inside subnet has the prefix {0}")
+    @ValueSource(ints = {24, 4})
+    void neverPutsTheOutsideAddressOnTheInsideAfterIfdown(int insidePrefix) {
+        InetAddress outside = InetAddress.ofLiteral("198.51.100.1");
+        bench.addresses.addStrange(ETH0, InetAddress.ofLiteral("192.0.2.2"), insidePrefix);
+        bench.addresses.addStrange(ETH1, outside, 24);
+        wanted = gateway(new InterfaceChoice.BySubnet());
+        look();
+        assertThat(bench.keeper.held().getFirst().interfaces()).isEqualTo("eth0 eth1");
+        bench.takeTold();
+
+        bench.addresses.removeByHand(outside);
+        bench.keeper.observe(new NetworkEvent.AddressRemoved(ETH1, outside, 24), bench.lease());
+        look();
+        assertThat(bench.takeTold()).as("as while DHCP renews").isEmpty();
+
+        change(new Link(ETH1, "eth1", SimulatedLinkTable.up(ETH1, "eth1").mac(), false, false));
+        assertThat(bench.takeTold()).containsExactly("bound []", "cannot hold gw: INTERFACE_LOST");
+        assertThat(bench.keeper.interfacesFor(wanted)).isEmpty();
+    }
+
+    @Test
+    void releasesAVipOnceTheLogSaysThatAnAddressHasASubnetOfItsOwn() {
+        wanted = gateway(new InterfaceChoice.BySubnet());
+        look();
+        assertThat(bench.keeper.held().getFirst().interfaces()).isEqualTo("eth0");
+
+        bench.keeper.requireSubnets(Set.copyOf(wanted.getFirst().ips()));
+        look();
+        assertThat(bench.keeper.held()).isEmpty();
+        assertThat(bench.takeTold()).contains("cannot hold gw: INTERFACE_LOST");
+    }
+
+    @Test
+    void bindsAnAddressToTheInterfaceThatItNamesOrNothing() {
+        wanted = gateway(InterfaceChoice.of(" 198.51.100.10=eth1"));
+        look();
+        assertThat(bench.keeper.held().getFirst().holdings())
+                .extracting(Message.Holding::interfaceName)
+                .containsExactly("eth0", "eth1");
+
+        bench.links.remove(ETH1);
+        bench.keeper.observe(new NetworkEvent.LinkRemoved(ETH1, "eth1"), bench.lease());
+        assertThat(bench.keeper.held()).isEmpty();
+        assertThat(bench.keeper.interfacesFor(wanted)).isEmpty();
+    }
+
+    private static List<AssignedVip> gateway(InterfaceChoice choice) {
+        return List.of(new AssignedVip(
+                "gw",
+                new GrantNumber(1),
+                List.of(VipAddress.parse("192.0.2.10/24"), VipAddress.parse("198.51.100.10/24")),
+                choice,
+                false,
+                Optional.empty()));
     }
 
     private List<AssignedVip> wanted = List.of();

@@ -7,12 +7,16 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Asks which machines have the addresses that other nodes hold, in turn, and keeps the answers.
@@ -44,10 +48,14 @@ public final class ArpObserver {
     private final Map<InetAddress, Window> windows = new LinkedHashMap<>();
     private final Map<InetAddress, Sighting> sightings = new LinkedHashMap<>();
     private final Map<InetAddress, Sighting> doubtful = new LinkedHashMap<>();
+    private final SequencedSet<InetAddress> urgent = new LinkedHashSet<>();
+    private final Consumer<Sighting> concluded;
+    private boolean wasUrgent;
     private long nextNanos;
 
     /** @param now a clock reading in nanoseconds, of the clock that all later ones are from */
-    public ArpObserver(long now) {
+    public ArpObserver(long now, Consumer<Sighting> concluded) {
+        this.concluded = concluded;
         this.nextNanos = now;
     }
 
@@ -60,6 +68,13 @@ public final class ArpObserver {
         windows.keySet().retainAll(wanted.keySet());
         sightings.keySet().retainAll(wanted.keySet());
         doubtful.keySet().retainAll(wanted.keySet());
+        urgent.retainAll(wanted.keySet());
+    }
+
+    /** Asks for the address of this sighting again soon. Such addresses get at most every other request. */
+    void askAgain(Sighting seen) {
+        urgent.add(seen.address());
+        nextNanos = seen.askedNanos() + SPACING.toNanos();
     }
 
     /** When to call {@link #tick} next, as a clock reading; empty while nothing is watched. */
@@ -84,8 +99,12 @@ public final class ArpObserver {
         if (watched.isEmpty() || now - nextNanos < 0) {
             return Optional.empty();
         }
-        long spacing = Math.max(INTERVAL.toNanos() / watched.size(), SPACING.toNanos());
-        ObservedAddress next = watched.firstEntry().getValue();
+        wasUrgent = !wasUrgent && !urgent.isEmpty();
+        ObservedAddress next = wasUrgent
+                ? Objects.requireNonNull(watched.get(urgent.getFirst()))
+                : watched.firstEntry().getValue();
+        urgent.remove(next.address());
+        long spacing = Math.max(urgent.isEmpty() ? INTERVAL.toNanos() / watched.size() : 0, SPACING.toNanos());
         watched.putLast(next.address(), next);
         windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
         // Counted from now and not from when it was due, so that a pause of this process does not cause many requests
@@ -143,6 +162,7 @@ public final class ArpObserver {
             case NOBODY, HOLDER -> doubtful.remove(address);
             case ANOTHER, SEVERAL -> doubtful.put(address, seen);
         }
+        concluded.accept(seen);
     }
 
     /** A request and its answers. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.state.ConflictKind;
@@ -20,12 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs on nodes that do not hold a VIP. It regularly asks which machine has the VIP's address, and reports a conflict
- * if another one than the holder answers.
+ * if another one than the holder answers. {@link SilenceWatch} reports if none does.
  *
  * <p>While a VIP moves, its former holder may still answer. So a wrong answer of a member counts only if the next
  * request has the same result. An answer from outside the cluster counts immediately. Call it only on the loop's
@@ -37,11 +39,12 @@ final class ObserverMonitor {
     private static final Duration REVIEW = Duration.ofSeconds(1);
 
     /** An address that another node holds, and the interface on which to ask for it. */
-    record Target(ObservedAddress watched, LiveLink link) {}
+    record Target(ObservedAddress watched, GrantNumber grant, LiveLink link) {}
 
     private final AgentLoop loop;
     private final SegmentMonitor segment;
     private final Map<Zone, ArpObserver> observers = new HashMap<>();
+    private final SilenceWatch silence;
     private final Alarm tick;
     private final Alarm review;
     private final Map<String, Raised> alarms = new HashMap<>();
@@ -54,6 +57,7 @@ final class ObserverMonitor {
     ObserverMonitor(AgentLoop loop, SegmentMonitor segment) {
         this.loop = loop;
         this.segment = segment;
+        this.silence = new SilenceWatch(segment);
         this.tick = new Alarm(loop, this::tick);
         this.review = new Alarm(loop, this::review);
     }
@@ -72,9 +76,10 @@ final class ObserverMonitor {
                     .put(ip, target);
         }
         links = now;
+        silence.watch(targets);
         observers.keySet().retainAll(now.keySet());
         now.forEach((zone, there) -> observers
-                .computeIfAbsent(zone, first -> new ArpObserver(loop.now()))
+                .computeIfAbsent(zone, first -> new ArpObserver(loop.now(), seen -> concluded(zone, seen)))
                 .watch(there.values().stream().map(Target::watched).toList()));
         next();
         if (!now.isEmpty() || !alarms.isEmpty()) {
@@ -96,6 +101,14 @@ final class ObserverMonitor {
         if (observer != null) {
             observer.heard(claim);
         }
+        silence.heard(interfaceIndex, claim);
+    }
+
+    private void concluded(Zone zone, Sighting seen) {
+        Target target = links.getOrDefault(zone, Map.of()).get(seen.address());
+        if (target != null && silence.concluded(target, seen)) {
+            Objects.requireNonNull(observers.get(zone)).askAgain(seen);
+        }
     }
 
     /** The last sighting of an address of {@code vip}; empty if it was not asked for yet. */
@@ -112,19 +125,24 @@ final class ObserverMonitor {
                 .map(links.getOrDefault(zone, Map.of())::get)
                 .filter(Objects::nonNull)
                 .forEach(due::add));
+        Map<Target, Optional<InetAddress>> controls = new HashMap<>();
+        due.forEach(target -> controls.put(target, silence.asking(target)));
         next();
         segment.listen();
         for (Target target : due) {
             InetAddress ip = target.watched.address();
             if (!segment.askWho(target.link.now(), ip)) {
                 observers.values().forEach(observer -> observer.notAsked(ip));
+            } else {
+                controls.getOrDefault(target, Optional.empty())
+                        .ifPresent(own -> segment.askWho(target.link.now(), own));
             }
         }
     }
 
     private void next() {
-        asked = observers.values().stream()
-                .flatMap(observer -> observer.asked().stream())
+        asked = Stream.concat(
+                        observers.values().stream().flatMap(observer -> observer.asked().stream()), silence.awaited())
                 .collect(Collectors.toUnmodifiableSet());
         observers.values().stream()
                 .flatMapToLong(observer -> observer.nextTickNanos().stream())
@@ -177,7 +195,7 @@ final class ObserverMonitor {
 
     /** A machine that answered, and is neither the holder at the time of the request nor the present one. */
     private Optional<Claimant> intruder(Sighting seen) {
-        if (seen.holder().isEmpty()) {
+        if (seen.holder().isEmpty() || !segment.hasLog()) {
             return Optional.empty();
         }
         boolean twice = seen.askedNanos() - seen.sinceNanos() > 0;

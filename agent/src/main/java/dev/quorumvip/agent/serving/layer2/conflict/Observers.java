@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
@@ -22,16 +23,23 @@ public final class Observers {
 
     private Observers() {}
 
-    /** Chooses among the live voters, without the VIP's holder. Only voters have the log and know the holders. */
+    /**
+     * Chooses among the live voters, without the VIP's holder. Only they have the log, and know the holders in time to find
+     * conflicts. If the holder is the only voter, as in a pair, spares watch whether it answers.
+     */
     public static Set<NodeId> of(Vip vip, ClusterState state) {
-        return state.voters().stream()
-                .flatMap(voters -> voters.members().keySet().stream())
-                .filter(node -> state.member(node).filter(Member::open).isPresent())
-                .filter(node -> vip.holder().filter(node::equals).isEmpty())
-                .sorted(Comparator.comparingLong(
-                        node -> rank(vip.holder().map(NodeId::value).orElse(0L), node)))
-                .limit(FOR_EACH_VIP)
-                .collect(Collectors.toSet());
+        Set<NodeId> voters = state.voters().map(all -> all.members().keySet()).orElse(Set.of());
+        boolean alone = voters.size() == 1
+                && vip.holder().filter(voters::contains).isPresent()
+                && state.level().covers(FeatureLevel.SIXTH);
+        return (alone ? state.members().keySet() : voters)
+                .stream()
+                        .filter(node -> state.member(node).filter(Member::open).isPresent())
+                        .filter(node -> vip.holder().filter(node::equals).isEmpty())
+                        .sorted(Comparator.comparingLong(
+                                node -> rank(vip.holder().map(NodeId::value).orElse(0L), node)))
+                        .limit(FOR_EACH_VIP)
+                        .collect(Collectors.toSet());
     }
 
     /** The first number of a random generator is used as a hash of its seed. */

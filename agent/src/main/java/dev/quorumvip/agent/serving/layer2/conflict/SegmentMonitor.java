@@ -1,10 +1,12 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
@@ -31,6 +33,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
 import dev.quorumvip.agent.serving.layer2.reach.ReachMonitor;
+import dev.quorumvip.api.Cidr;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -121,6 +124,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         /** Tells the voters where addresses of VIPs are that no agent has added. The status shows it. */
         void tellVoters(List<Stray> strays);
 
+        /** Tells the leader whether an address of a VIP that another node holds is answered. */
+        void tellAnswer(Message.Sighted sighted);
+
         /** Tells the voters which segments this node reaches. */
         void tellSegments(List<SegmentReach> segments);
 
@@ -154,6 +160,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     private KnownMacs known = new KnownMacs(Set.of(), Set.of());
     private Interest filter = Interest.NONE;
     private ClusterState state = ClusterState.unfounded();
+
+    /** On a spare, which has no {@link #state}, the copy from the leader. */
+    private ClusterState newest = ClusterState.unfounded();
+
     private @Nullable Set<MacAddress> members;
     private List<Link> links = List.of();
     private Set<MacAddress> told;
@@ -230,6 +240,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     /** Sets the cluster's state, from this node's replica or from the leader. */
     public void learnClaims(ClusterState known) {
         strays.claimed(() -> ClaimedAddresses.of(known, self));
+        newest = known;
+        if (!state.founded()) {
+            retarget.within(SETTLE_DOWN);
+        }
     }
 
     void block(Set<InetAddress> ips) {
@@ -384,11 +398,51 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
 
     /** The MAC addresses of the VIP's holder, as they are in the log now. */
     Set<MacAddress> holderOf(String vip) {
-        return state.vip(vip)
-                .flatMap(Vip::holder)
-                .flatMap(state::member)
-                .map(member -> Set.copyOf(member.macs()))
-                .orElse(Set.of());
+        return holder(vip).map(member -> Set.copyOf(member.macs())).orElse(Set.of());
+    }
+
+    private Optional<Member> holder(String vip) {
+        return observed().vip(vip).flatMap(Vip::holder).flatMap(observed()::member);
+    }
+
+    private ClusterState observed() {
+        return state.founded() ? state : newest;
+    }
+
+    ControlQuery controlQuery(ObserverMonitor.Target target) {
+        int link = target.link().now().index();
+        InetAddress ip = target.watched().address();
+        if (reach.watches(link)) {
+            return ControlQuery.besidePresence(
+                    ip, reach.answering(link, target.watched().holder()));
+        }
+        return holder(target.watched().vip())
+                .map(holder -> ControlQuery.of(ip, holder, () -> isOnLink(link, ip)))
+                .orElse(new ControlQuery.Impossible());
+    }
+
+    private boolean isOnLink(int link, InetAddress ip) {
+        try {
+            return addresses.list(address -> address.interfaceIndex() == link && !address.ours()).stream()
+                    .anyMatch(address -> new Cidr(address.ip(), address.prefixLength()).hasInSubnet(ip));
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("cannot list the addresses");
+            return false;
+        }
+    }
+
+    void tellAnswer(ObserverMonitor.Target target, boolean answered) {
+        ObservedAddress watched = target.watched();
+        observed()
+                .clusterId()
+                .filter(any -> observed().level().covers(FeatureLevel.SIXTH))
+                .ifPresent(cluster -> owner.tellAnswer(
+                        new Message.Sighted(cluster, watched.vip(), target.grant(), watched.address(), answered)));
+    }
+
+    /** A spare learns of a move too late to tell it from a conflict. */
+    boolean hasLog() {
+        return state.founded();
     }
 
     boolean followsLog() {
@@ -449,10 +503,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     }
 
     private void retarget() {
-        List<Vip> others = state.vips().values().stream()
+        List<Vip> others = observed().vips().values().stream()
                 .filter(vip -> vip.assignment().filter(a -> !a.revoked()).isPresent())
                 .filter(vip -> vip.definition().isLayer2())
-                .filter(vip -> Observers.of(vip, state).contains(self))
+                .filter(vip -> Observers.of(vip, observed()).contains(self))
                 .toList();
         Map<GrantNumber, List<LiveLink>> links = keeper.interfacesFor(others.stream()
                 .flatMap(vip -> vip.assignment().stream().map(a -> AssignedVip.of(vip, a)))
@@ -465,8 +519,8 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
                 for (int i = 0; i < places.size(); i++) {
                     InetAddress ip = assignment.addresses().get(i).ip();
                     if (!vip.isAdded(ip)) {
-                        targets.add(
-                                new ObserverMonitor.Target(new ObservedAddress(vip.name(), ip, holder), places.get(i)));
+                        targets.add(new ObserverMonitor.Target(
+                                new ObservedAddress(vip.name(), ip, holder), assignment.grant(), places.get(i)));
                     }
                 }
             });

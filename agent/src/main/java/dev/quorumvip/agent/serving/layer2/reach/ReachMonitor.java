@@ -151,6 +151,18 @@ public final class ReachMonitor {
         }
     }
 
+    /** Whether presence frames are exchanged on this interface. */
+    public boolean watches(int interfaceIndex) {
+        return watched.containsKey(interfaceIndex);
+    }
+
+    /** The one of these MAC addresses whose presence frames arrive on the interface, if frames pass it in both directions. */
+    public Optional<MacAddress> answering(int interfaceIndex, Set<MacAddress> macs) {
+        return Optional.ofNullable(watched.get(interfaceIndex))
+                .filter(there -> there.call.reach(loop.now()) == Reach.CONNECTED)
+                .flatMap(there -> macs.stream().filter(there.call::hears).findAny());
+    }
+
     private void round() {
         long now = loop.now();
         if (outdated) {

@@ -109,6 +109,11 @@ final class RollCall {
         return everNamed && now - answeredAt >= ASK_NEIGHBOURS_AFTER.toNanos();
     }
 
+    /** Whether that agent was heard in the last rounds. */
+    boolean hears(MacAddress mac) {
+        return heardAt.containsKey(mac);
+    }
+
     /** Whether another agent has ever answered here. */
     boolean hadCompany() {
         return everNamed;

@@ -25,7 +25,7 @@ class ArpObserverTest {
     private static final long WINDOW = 300 * MILLI;
     private static final MacAddress NEXT_HOLDER = MacAddress.parse("02:00:00:00:00:03");
 
-    private final ArpObserver witness = new ArpObserver(T0);
+    private final ArpObserver witness = new ArpObserver(T0, seen -> {});
     private long now = T0;
 
     @BeforeEach
