@@ -79,7 +79,7 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
             return CheckOutcome.warn(
                     PORTS,
                     "not tested: the agent is not in a cluster",
-                    "if the agent should be a member, check the cluster secret. Also"
+                    "if the agent should be a member, check its token or secret. Also"
                             + " check that UDP is open to the peers and to "
                             + status.node().clusterAddress());
         }
