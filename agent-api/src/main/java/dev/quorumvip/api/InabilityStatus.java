@@ -15,6 +15,7 @@ package dev.quorumvip.api;
  *     kernel fence, bind the address, or send frames. A node that only cannot send frames is a last resort.
  *     NO_ROLE: the role check fails, as it should on all nodes but one.
  *     UNITS_UNUSABLE, UNIT_FAILED: the node cannot control the VIP's systemd units, or one has recently failed.
+ *     UNITS_NOT_LISTED: only other members list units for the VIP, so the node is a last resort.
  *     UNANSWERED: the node did not answer for the VIP as its holder, so the node is a last resort.
  */
 public record InabilityStatus(String node, String reason) {}

@@ -19,6 +19,8 @@ public enum Obstacle {
     UNHEALTHY(Effect.EXCLUDES, "fails a health check"),
     UNITS_UNUSABLE(Effect.EXCLUDES, "cannot control the virtual IP's units"),
     UNIT_FAILED(Effect.EXCLUDES, "has a failed unit of the virtual IP"),
+    /** Another member lists units for it. */
+    UNITS_NOT_LISTED(Effect.LAST_RESORT, "lists no units for the virtual IP"),
     OTHER_TIMING(Effect.EXCLUDES, "runs with a different failover profile"),
     NO_INTERFACE(Effect.EXCLUDES, "has no usable interface for the virtual IP (missing, down or without carrier)"),
     NO_BGP_SESSION(Effect.EXCLUDES, "has no established BGP session"),

@@ -206,7 +206,8 @@ public final class FailureMemory {
                     NOT_SELECTED,
                     PREEMPTED,
                     REBALANCED,
-                    SEPARATED -> false;
+                    SEPARATED,
+                    UNITS_NOT_LISTED -> false;
         };
     }
 }

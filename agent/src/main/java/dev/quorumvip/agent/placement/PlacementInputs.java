@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.UnitClaims;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.RoleReport.Result;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
@@ -135,6 +136,9 @@ public final class PlacementInputs {
             Optional<Obstacle> own = report.isEmpty()
                     ? Optional.of(Obstacle.UNREPORTED).filter(any -> needsReport(vip.definition()))
                     : report.get().inability(vip.number()).flatMap(PlacementInputs::obstacle);
+            if (own.filter(Obstacle::excludes).isEmpty() && UnitClaims.lacks(node, vip.name(), state)) {
+                return Optional.of(Obstacle.UNITS_NOT_LISTED);
+            }
             // A user who moves the VIP to the node wants it tried again.
             return own.or(() -> vip.observations()
                     .unansweredOn(node)

@@ -302,6 +302,9 @@ public final class PlacementPlanner {
                 && others.stream().anyMatch(node -> isConnected(node, vip))) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
+        if (reports(holder.id(), vip, Obstacle.UNITS_NOT_LISTED)) {
+            return Optional.of(TransitionReason.UNITS_NOT_LISTED);
+        }
         if (isDoubtful(holder.id(), vip) && others.stream().anyMatch(node -> isReliable(node, vip))) {
             return Optional.of(TransitionReason.ADVERTISE_FAILED);
         }
@@ -473,6 +476,7 @@ public final class PlacementPlanner {
     private boolean isDoubtful(NodeId node, Vip vip) {
         return reports(node, vip, Obstacle.PROVIDER_FAILING)
                 || reports(node, vip, Obstacle.CANNOT_ANNOUNCE)
+                || reports(node, vip, Obstacle.UNITS_NOT_LISTED)
                 || reports(node, vip, Obstacle.UNANSWERED);
     }
 

@@ -194,7 +194,7 @@ public final class Stopwatch {
         boolean seenToBegin = held.isPresent() || reason == TransitionReason.FIRST_ASSIGNMENT;
         boolean known = switch (reason) {
             case SESSION_EXPIRED, NODE_RESTARTED -> false;
-            case NODE_STOPPING, DRAINED, MOVED, PREEMPTED, REBALANCED, SEPARATED -> seenToBegin;
+            case NODE_STOPPING, DRAINED, MOVED, PREEMPTED, REBALANCED, SEPARATED, UNITS_NOT_LISTED -> seenToBegin;
             default -> seenToBegin && leading;
         };
         cause.downAt = known

@@ -165,6 +165,9 @@ public final class VipFindings {
         if (stay.isEmpty() && isPaused(vip)) {
             add(vip, new VipTrouble.Paused(true));
         }
+        if (own.contains(Obstacle.UNITS_NOT_LISTED)) {
+            add(vip, new VipTrouble.WithoutUnits(holder));
+        }
         if (own.contains(Obstacle.UNANSWERED)) {
             add(vip, new VipTrouble.Unanswered(holder));
         }

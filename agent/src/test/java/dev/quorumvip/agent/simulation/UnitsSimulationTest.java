@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.UnitClaims;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.serving.unit.UnitGroup;
 import dev.quorumvip.agent.testkit.NoLogging;
@@ -112,6 +113,46 @@ class UnitsSimulationTest {
                 new Command.MoveVip(VIP, cluster.machine(2).node)));
 
         awaitRunningElsewhere();
+    }
+
+    @Test
+    void aMemberThatListsNoUnitsIsTheLastResort() {
+        list(0, VIP, SHORT);
+        list(2, VIP, SHORT);
+        start();
+        cluster.prefer(1, List.of());
+
+        cluster.machine(0).kill();
+        awaitRunningElsewhere();
+        assertThat(running()).containsExactly(2);
+
+        cluster.machine(2).units.broken.add(VIP);
+        cluster.machine(2).units.die();
+        assertThat(cluster.await(() -> cluster.servesWithout(0, 2))).isTrue();
+
+        cluster.machine(2).units.broken.clear();
+        awaitRunningElsewhere();
+    }
+
+    @Test
+    void unitsAreAddedAndRemovedOneMachineAtATime() {
+        cluster.form(3);
+
+        list(1, VIP, SHORT);
+        restart(1);
+        awaitRunningElsewhere();
+
+        cluster.machine(1).units.listed.clear();
+        restart(1);
+        assertThat(cluster.await(() -> UnitClaims.of(cluster.state()).listings().isEmpty()))
+                .isTrue();
+        world.raft.append(List.of(new Command.MoveVip(VIP, cluster.machine(2).node)));
+        assertThat(cluster.await(() -> cluster.servesWithout(0, 1))).isTrue();
+    }
+
+    private void restart(int machine) {
+        cluster.machine(machine).kill();
+        world.restart(cluster.machine(machine));
     }
 
     @Test

@@ -20,6 +20,7 @@ final class MoveReasonText {
             case "DRAINED" -> "the holder was drained";
             case "NOT_SELECTED" -> "nodes or nodeSelector now excludes the holder";
             case "PREEMPTED" -> "a node with a higher priority became available";
+            case "UNITS_NOT_LISTED" -> "the holder listed no units for it";
             case "SEPARATED" -> "the virtual IPs of its group were separated";
             case "REBALANCED" -> "the virtual IPs were rebalanced";
             case "UNHEALTHY" -> "a health check failed on the holder";

@@ -232,7 +232,7 @@ class MachineAdviceTest extends AdviceFixture {
     @Test
     void unitsBecomeUsableAreRepairedAndWaitForTheFormerHolder() throws AgentConfigException {
         UnitGroup units = new UnitGroup(List.of("dnsmasq.service"), UnitGroup.DEFAULT_STOP_TIME);
-        List.of(n0, n1).forEach(machine -> machine.units.listed.put("web", units));
+        List.of(n0, n1, n2).forEach(machine -> machine.units.listed.put("web", units));
         n1.units.problem = Optional.of("dnsmasq.service is missing");
         form();
         admin.followAdvice(n1, FindingCode.UNITS_UNUSABLE, "systemctl restart", command -> {
@@ -254,6 +254,22 @@ class MachineAdviceTest extends AdviceFixture {
         run("vip patch web --node n0");
         admin.awaitFinding(n0, FindingCode.UNITS_WAITING);
         admin.awaitGone(n0, FindingCode.UNITS_WAITING);
+    }
+
+    @Test
+    void membersThatListNoUnitsAreNamed() {
+        UnitGroup units = new UnitGroup(List.of("dnsmasq.service"), UnitGroup.DEFAULT_STOP_TIME);
+        List.of(n0, n2).forEach(machine -> machine.units.listed.put("web", units));
+        form();
+        admin.awaitFinding(n0, FindingCode.STANDBY_UNABLE);
+
+        run("vip patch web --node n1");
+        admin.awaitFinding(n0, FindingCode.UNITS_UNUSABLE);
+
+        n1.units.listed.put("web", units);
+        admin.type(n1, "systemctl restart quorumvip");
+        cluster.expect("it runs", () -> n1.units.runs("dnsmasq.service"));
+        admin.awaitGone(n0, FindingCode.UNITS_UNUSABLE);
     }
 
     @Test

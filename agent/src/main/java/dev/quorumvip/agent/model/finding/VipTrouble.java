@@ -35,6 +35,9 @@ public sealed interface VipTrouble {
     /** Other members get answers from the holder for its own address, but not for the VIP. */
     record Unanswered(String holder) implements VipTrouble {}
 
+    /** Only other members list units for the VIP. */
+    record WithoutUnits(String holder) implements VipTrouble {}
+
     record NoStandby(String holder) implements VipTrouble {}
 
     record StandbyUnable(String node, Obstacle obstacle) implements VipTrouble {}

@@ -121,7 +121,8 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     TransitionReason.UNHEALTHY,
                     TransitionReason.ADDRESS_CONFLICT,
                     TransitionReason.ADVERTISE_FAILED,
-                    TransitionReason.SEPARATED));
+                    TransitionReason.SEPARATED,
+                    TransitionReason.UNITS_NOT_LISTED));
 
     int codeOf(E value) {
         int code = byCode.indexOf(value);

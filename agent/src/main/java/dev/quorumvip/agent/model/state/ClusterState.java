@@ -158,6 +158,7 @@ public record ClusterState(
             case Command.Release c -> VipRules.release(this, c);
             case Command.ConfirmAmendment c -> VipRules.confirm(this, c);
             case Command.ClaimUnits c -> UnitClaims.claim(this, c);
+            case Command.ListUnits c -> UnitClaims.list(this, c);
             case Command.AwaitLostUnits c -> UnitClaims.awaitLost(this, c);
             case Command.RecordTiming c -> VipRules.recordTiming(this, c);
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);

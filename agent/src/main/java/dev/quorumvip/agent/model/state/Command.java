@@ -299,6 +299,18 @@ public sealed interface Command {
         }
     }
 
+    /** Replaces the names of the VIPs for which a member's configuration lists units. */
+    record ListUnits(NodeId node, List<String> vips) implements Command {
+        public ListUnits {
+            vips = List.copyOf(vips);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.SIXTH;
+        }
+    }
+
     /** After a recovery: the lost cluster's units may run for this long, so the first claim has to wait. */
     record AwaitLostUnits(long stopMillis) implements Command {
         @Override

@@ -37,5 +37,7 @@ public enum TransitionReason {
     /** The old holder lost its BGP session, or its provider program kept failing. */
     ADVERTISE_FAILED,
     /** VIPs of its anti-affinity group shared a node. */
-    SEPARATED
+    SEPARATED,
+    /** The old holder lists no units for the VIP, and another member does. */
+    UNITS_NOT_LISTED
 }

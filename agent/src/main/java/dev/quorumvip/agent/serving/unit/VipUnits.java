@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.unit;
 
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
@@ -34,6 +35,8 @@ public final class VipUnits {
 
     /** What it needs of the agent. */
     public interface Parts {
+        NodeId self();
+
         AgentLoop loop();
 
         Consensus consensus();
@@ -45,6 +48,7 @@ public final class VipUnits {
 
     private final Parts parts;
     private final SessionClient session;
+    private final UnitListing listing;
     private final FormerUnits former = new FormerUnits();
     private final SortedMap<String, UnitRunner> runners = new TreeMap<>();
     private final Map<String, AssignedVip> bound = new HashMap<>();
@@ -56,6 +60,7 @@ public final class VipUnits {
     public VipUnits(Parts parts, SessionClient session, Runnable changed) {
         this.parts = parts;
         this.session = session;
+        this.listing = new UnitListing(parts);
         parts.units()
                 .groups()
                 .forEach((vip, group) -> runners.put(vip, new UnitRunner(vip, group, parts, former, changed)));
@@ -66,6 +71,7 @@ public final class VipUnits {
     }
 
     public void learn(ClusterState state) {
+        listing.learn(state);
         if (runners.isEmpty()) {
             return;
         }

@@ -51,6 +51,8 @@ public final class ObstacleText {
                 "check the switch port of " + nodes + ", unless the network isolates the members from each other";
             case NOT_LIVE, FENCE_FAILING, CANNOT_BIND, CANNOT_ANNOUNCE, UNITS_UNUSABLE, UNIT_FAILED ->
                 "see what 'quorumvip status' says about " + nodes;
+            case UNITS_NOT_LISTED ->
+                "list the units under 'services' in the configuration file on " + nodes + ", and restart the agent";
             case DRAINED -> "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
             case NOT_LISTED, NOT_SELECTED -> "change the definition " + commands.byEditing();
             case NOT_READY -> "run 'quorumvip doctor' on " + nodes;

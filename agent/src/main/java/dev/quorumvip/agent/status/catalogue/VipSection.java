@@ -85,6 +85,12 @@ final class VipSection {
                                 + ": other members get answers from the node, but not for that address. Port security"
                                 + " probably drops its frames",
                         ObstacleText.allowAddresses("every member"));
+            case VipTrouble.WithoutUnits(var holder) ->
+                FindingCode.UNITS_UNUSABLE.of(
+                        Severity.CRITICAL,
+                        "the units of " + Names.vips(vips) + " do not run: other members list them, but the holder "
+                                + holder + " does not",
+                        ObstacleText.remedy(Obstacle.UNITS_NOT_LISTED, List.of(holder), commands));
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "

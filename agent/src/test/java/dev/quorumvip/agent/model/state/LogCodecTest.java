@@ -235,6 +235,7 @@ class LogCodecTest {
     private static List<Command> units() {
         return List.of(
                 new Command.AwaitLostUnits(10_000),
+                new Command.ListUnits(new NodeId(1), List.of("web")),
                 new Command.ClaimUnits(
                         new UnitClaim("web", new GrantNumber(7), List.of("dnsmasq.service"), 3_000),
                         List.of(new GrantNumber(1))));
@@ -247,7 +248,10 @@ class LogCodecTest {
                 .apply(founding().getFirst())
                 .state()
                 .apply(units().getFirst())
+                .state()
+                .apply(units().get(1))
                 .state();
+        assertThat(UnitClaims.of(state).listings()).hasSize(1);
         assertThat(UnitClaims.of(state).claims()).hasSize(1);
         assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
     }

@@ -128,6 +128,7 @@ final class CatalogueSamples {
                         Map.of()),
                 new VipTrouble.NoStandby("a"),
                 new VipTrouble.Unanswered("a"),
+                new VipTrouble.WithoutUnits("a"),
                 new VipTrouble.StandbyUnable("b", Obstacle.CUT_OFF),
                 new VipTrouble.StandbyUnable("b", Obstacle.UNANSWERED),
                 new VipTrouble.ReachUnknown("a", Obstacle.ISOLATED),

@@ -14,6 +14,7 @@ const OF_MOVE = {
     DRAINED: 'the holder was drained',
     NOT_SELECTED: 'nodes or nodeSelector now excludes the holder',
     PREEMPTED: 'a node with a higher priority became available',
+    UNITS_NOT_LISTED: 'the holder listed no units for it',
     SEPARATED: 'the virtual IPs of its group were separated',
     REBALANCED: 'the virtual IPs were rebalanced',
     UNHEALTHY: 'a health check failed on the holder',
