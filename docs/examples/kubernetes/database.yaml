@@ -16,4 +16,8 @@ spec:
       timeout: 400ms
       failureThreshold: 2
       successThreshold: 1
+    - name: running
+      http:
+        port: 8008
+        path: /health
   ifNoneHealthy: Release

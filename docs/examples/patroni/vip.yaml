@@ -8,5 +8,7 @@ healthChecks:
     timeout: 400ms
     failures: 2
     successes: 1
+  - name: running
+    http: {port: 8008, path: /health}
 ifNoneHealthy: release
 lockDelay: 1s

@@ -40,6 +40,8 @@ public enum Obstacle {
     NO_ROLE(Effect.EXCLUDES, "does not have the role"),
     ROLE_CONFLICT(Effect.EXCLUDES, "has the role, but so does another node"),
     ROLE_DISPUTED(Effect.EXCLUDES, "has the role, but another node had it too and has not confirmed losing it"),
+    ROLE_MAY_RETURN(
+            Effect.DELAYS, "has the role, but another node had it too until moments ago, and may only be restarting"),
     ROLE_UNCONFIRMED(Effect.DELAYS, "must wait for the result of the role check on another node"),
     BACKING_OFF(Effect.DELAYS, "must wait after a failed attempt to hold the virtual IP"),
     /** No member gets answers on the segment now, so it is not known whose link is at fault. */

@@ -53,6 +53,7 @@ class PatroniIT extends SharedClusterFixture {
         return switch (path) {
             case "/primary" -> leads ? 200 : 503;
             case "/replica" -> leads ? 503 : 200;
+            case "/health" -> 200;
             default -> 404;
         };
     }

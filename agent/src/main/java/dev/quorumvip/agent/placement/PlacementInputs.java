@@ -84,7 +84,7 @@ public final class PlacementInputs {
             case CANNOT_ANNOUNCE -> Optional.of(Obstacle.CANNOT_ANNOUNCE);
             case UNITS_UNUSABLE -> Optional.of(Obstacle.UNITS_UNUSABLE);
             case UNIT_FAILED -> Optional.of(Obstacle.UNIT_FAILED);
-            case LOWERED, ROLE_UNCHECKED, NO_ROLE, NO_ROLE_YET -> Optional.empty();
+            case LOWERED, ROLE_UNCHECKED, NO_ROLE, NO_ROLE_YET, ROLE_JUST_LOST -> Optional.empty();
         };
     }
 
@@ -92,6 +92,7 @@ public final class PlacementInputs {
         return switch (lackOfRole) {
             case NO_ROLE -> Result.FAILS;
             case NO_ROLE_YET -> Result.FAILS_SO_FAR;
+            case ROLE_JUST_LOST -> Result.JUST_LOST;
             default -> Result.UNKNOWN;
         };
     }
@@ -178,7 +179,7 @@ public final class PlacementInputs {
             }
             return switch (role(node, vip).result()) {
                 case UNKNOWN -> Optional.of(Obstacle.UNCHECKED);
-                case FAILS, FAILS_SO_FAR -> Optional.of(Obstacle.NO_ROLE);
+                case FAILS, FAILS_SO_FAR, JUST_LOST -> Optional.of(Obstacle.NO_ROLE);
                 case PASSES -> new RoleClaims(state, vip, this).against(node);
             };
         }

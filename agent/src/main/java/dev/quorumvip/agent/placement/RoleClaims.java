@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *
  * <p>Reports end with a session, so they cannot tell a promotion from a stale primary whose rival is restarting. The claimants in
  * the log can. A node stays a claimant until it reports that it has lost the role, or can no longer hold the VIP at all.
+ * While it reports that the role may return, a user can end the wait by moving the VIP.
  */
 final class RoleClaims {
     private final ClusterState state;
@@ -52,7 +53,8 @@ final class RoleClaims {
         } else if (hasOther(node, Result.PASSES)) {
             return Optional.of(Obstacle.ROLE_CONFLICT);
         } else if (vip.isBarred(node, claimants())) {
-            return Optional.of(Obstacle.ROLE_DISPUTED);
+            boolean endsSoon = claimants().stream().allMatch(other -> other.equals(node) || hasJustLost(other));
+            return Optional.of(endsSoon ? Obstacle.ROLE_MAY_RETURN : Obstacle.ROLE_DISPUTED);
         }
         return hasOther(node, Result.UNKNOWN) ? Optional.of(Obstacle.ROLE_UNCONFIRMED) : Optional.empty();
     }
@@ -78,11 +80,21 @@ final class RoleClaims {
         return !one.equals(other) && report(one).overlaps(report(other));
     }
 
-    /** The last report of a silent node may be older than what a former leader knew. */
     private boolean mayHaveRole(NodeId node) {
-        return reports.containsKey(node)
-                && (report(node).result() != Result.FAILS
-                        || eligibility.ofNode(node).equals(Optional.of(Obstacle.NOT_LIVE)));
+        boolean overruled = hasJustLost(node)
+                && vip.target()
+                        .filter(to -> report(to).result() == Result.PASSES)
+                        .isPresent();
+        return reports.containsKey(node) && !confirms(node, Result.FAILS) && !overruled;
+    }
+
+    private boolean hasJustLost(NodeId node) {
+        return confirms(node, Result.JUST_LOST);
+    }
+
+    /** The last report of a silent node may be older than what a former leader knew. */
+    private boolean confirms(NodeId node, Result result) {
+        return report(node).result() == result && !eligibility.ofNode(node).equals(Optional.of(Obstacle.NOT_LIVE));
     }
 
     private Stream<NodeId> nodesWith(Result result) {

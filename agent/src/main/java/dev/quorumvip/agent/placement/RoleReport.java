@@ -15,7 +15,9 @@ public record RoleReport(Result result, long fromNanos, long untilNanos) {
         PASSES,
         FAILS,
         /** The agent has just started, and the service may still come up with the role. */
-        FAILS_SO_FAR
+        FAILS_SO_FAR,
+        /** The check has just begun to fail during a dispute, and the service may return with the role. */
+        JUST_LOST
     }
 
     /** Whether both reports were current at the same time. A node that died before the other one reported is no rival. */

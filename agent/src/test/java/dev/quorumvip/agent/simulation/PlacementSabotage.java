@@ -25,6 +25,8 @@ enum PlacementSabotage {
     NO_RESULT_MEANS_NO_ROLE,
     /** A service that has not started yet after a boot counts as demoted. */
     STARTING_MEANS_NO_ROLE,
+    /** A service that restarts during a conflict counts as demoted. */
+    RESTARTING_MEANS_NO_ROLE,
     /** VIPs that share a machine stay there. */
     NOTHING_SEPARATES,
     /** A VIP that has lost its holder goes to the first machine, whatever that holds. */
@@ -54,7 +56,8 @@ enum PlacementSabotage {
 
     private Inability reported(Inability inability) {
         boolean changed = (this == NO_RESULT_MEANS_NO_ROLE && inability.reason() == InabilityReason.ROLE_UNCHECKED)
-                || (this == STARTING_MEANS_NO_ROLE && inability.reason() == InabilityReason.NO_ROLE_YET);
+                || (this == STARTING_MEANS_NO_ROLE && inability.reason() == InabilityReason.NO_ROLE_YET)
+                || (this == RESTARTING_MEANS_NO_ROLE && inability.reason() == InabilityReason.ROLE_JUST_LOST);
         return changed ? new Inability(inability.definition(), InabilityReason.NO_ROLE) : inability;
     }
 

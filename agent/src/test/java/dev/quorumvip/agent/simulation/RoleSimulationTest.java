@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.testkit.NoLogging;
+import dev.quorumvip.api.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +50,8 @@ class RoleSimulationTest {
         "RIVALS_ARE_NOT_RECORDED, A_REPLICA_IS_PROMOTED",
         "FORMER_HOLDERS_ARE_FORGOTTEN, THE_FORMER_PRIMARY_RETURNS",
         "NO_RESULT_MEANS_NO_ROLE, BOTH_HAD_IT_FROM_THE_START",
-        "STARTING_MEANS_NO_ROLE, A_REPLICA_IS_PROMOTED"
+        "STARTING_MEANS_NO_ROLE, A_REPLICA_IS_PROMOTED",
+        "RESTARTING_MEANS_NO_ROLE, A_REPLICA_IS_PROMOTED"
     })
     void findsTheSabotage(PlacementSabotage sabotage, Cause cause) {
         assertThatExceptionOfType(NotInPlaceError.class)
@@ -69,6 +71,36 @@ class RoleSimulationTest {
                     .flatMap(CalmCluster::findings)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void aSwitchoverDoesNotWaitAlthoughBothChecksPassForAMoment() {
+        Database db = new Database(PlacementSabotage.NONE).servedBy(0);
+        db.primaries(0, 1);
+        assertThat(db.cluster.await(() -> !db.vip().claimantList().isEmpty())).isTrue();
+        db.primaries(1);
+        db.pass(3);
+        assertThat(db.vip().holder()).contains(db.cluster.machine(1).node);
+    }
+
+    @Test
+    void aMoveEndsTheWaitForALastHolderThatMayBeRestarting() {
+        Database db = new Database(PlacementSabotage.NONE).servedBy(0);
+        db.primaries(0, 1);
+        db.pass(6);
+        db.primaries(1);
+        db.pass(10);
+        assertThat(db.vip().lastHolder()).contains(db.cluster.machine(0).node);
+        assertThat(db.cluster.views())
+                .isNotEmpty()
+                .allSatisfy(view -> assertThat(view.vips())
+                        .filteredOn(vip -> vip.name().equals("db"))
+                        .flatMap(vip -> vip.obstaclesByNode().values())
+                        .contains(Set.of(Obstacle.ROLE_MAY_RETURN)));
+
+        db.propose(new Command.MoveVip("db", db.cluster.machine(1).node));
+        db.pass(2);
+        assertThat(db.vip().holder()).contains(db.cluster.machine(1).node);
     }
 
     @Test
@@ -155,6 +187,9 @@ class RoleSimulationTest {
                             "seed " + seed + ": after " + steps + ", " + vip() + "\n" + cluster.story());
                 }
             });
+            if (last.isPresent()) {
+                restartServices(random, primary, rival);
+            }
             for (int i = 0; i < 8; i++) {
                 disturb(random, Set.of(primary, rival));
                 pass(1 + random.nextInt(5));
@@ -171,7 +206,25 @@ class RoleSimulationTest {
 
             watching[0] = false;
             primaries(rival);
+            cluster.world.time.pass(EligibilityReporter.SERVICE_STARTS_WITHIN);
             expectOn(rival);
+        }
+
+        /** The last holder's service restarts, alone or after its rival's, and returns last. */
+        private void restartServices(Random random, int primary, int rival) {
+            steps.add("services restart");
+            pass(3);
+            if (random.nextBoolean()) {
+                primaries(primary);
+                pass(1);
+                primaries();
+                pass(1);
+            }
+            primaries(rival);
+            cluster.world.restart(cluster.machine(rival));
+            pass(1 + random.nextInt(20));
+            primaries(primary, rival);
+            expectOn(primary);
         }
 
         private void disturb(Random random, Set<Integer> primaries) {

@@ -355,11 +355,13 @@ public sealed interface Message {
         /** The role check fails. */
         NO_ROLE,
         /** The role check has never passed since the agent started, moments ago. The service may still be starting. */
-        NO_ROLE_YET;
+        NO_ROLE_YET,
+        /** The role check began to fail moments ago, while the role was disputed. The service may only be restarting. */
+        ROLE_JUST_LOST;
 
         /** Whether it is about the role check. A report has such a reason in addition to any other for the same VIP. */
         public boolean isAboutRole() {
-            return this == ROLE_UNCHECKED || this == NO_ROLE || this == NO_ROLE_YET;
+            return this == ROLE_UNCHECKED || this == NO_ROLE || this == NO_ROLE_YET || this == ROLE_JUST_LOST;
         }
     }
 

@@ -52,7 +52,8 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.NO_ROLE,
                     InabilityReason.NO_ROLE_YET,
                     InabilityReason.UNITS_UNUSABLE,
-                    InabilityReason.UNIT_FAILED));
+                    InabilityReason.UNIT_FAILED,
+                    InabilityReason.ROLE_JUST_LOST));
 
     static final WireCodes<PeerState> PEER_STATE = new WireCodes<>(
             "peer state",

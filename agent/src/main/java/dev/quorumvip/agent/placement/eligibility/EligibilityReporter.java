@@ -14,14 +14,15 @@ import dev.quorumvip.agent.runtime.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,8 +41,9 @@ public final class EligibilityReporter {
     /** How often the interfaces are checked, in case an event was missed. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-    /** After a boot, a service may start this much later than the agent, and then have its former role. */
+    /** A service may take this long to return with its former role, after the agent's start or its own failure. */
     public static final Duration SERVICE_STARTS_WITHIN = Duration.ofSeconds(30);
+
     /** A report lists all VIPs. With this many, the results of their checks are gathered, or a burst would take quadratic time. */
     private static final int MANY = 100;
 
@@ -76,6 +78,8 @@ public final class EligibilityReporter {
     /** A definition with its number. */
     public record Defined(DefinitionNumber number, VipDefinition definition) {}
 
+    private record Role(String vip, HealthCheck check, RoleHistory history) {}
+
     private final LeaseTiming timing;
     private final Checks checks;
     private final Interfaces interfaces;
@@ -85,10 +89,11 @@ public final class EligibilityReporter {
 
     private final Alarm look;
     private final Alarm started;
-    private final LongSupplier startingNanosLeft;
+    private final LongSupplier clock;
+    private final long startingUntil;
 
-    /** The keys of the checks that have passed at some time since the agent started. */
-    private final Set<String> passedOnce = new HashSet<>();
+    /** The role checks, by their keys. */
+    private final Map<String, Role> roles = new HashMap<>();
 
     private final Alarm report;
     private final Map<String, VipHealth> health = new HashMap<>();
@@ -124,8 +129,8 @@ public final class EligibilityReporter {
 
         this.look = new Alarm(loop, this::look);
         this.started = new Alarm(loop, this::changed);
-        long startingUntil = loop.now() + SERVICE_STARTS_WITHIN.toNanos();
-        this.startingNanosLeft = () -> startingUntil - loop.now();
+        this.clock = loop::now;
+        this.startingUntil = loop.now() + SERVICE_STARTS_WITHIN.toNanos();
         this.report = new Alarm(loop, this::changed);
     }
 
@@ -166,20 +171,46 @@ public final class EligibilityReporter {
 
     private void watch() {
         Map<String, List<HealthCheck>> wanted = new HashMap<>();
+        Map<String, Role> former = Map.copyOf(roles);
+        roles.clear();
         definitions.forEach((name, defined) -> {
             List<HealthCheck> counting = defined.definition().checks(held.contains(name));
             if (!counting.isEmpty()) {
                 wanted.put(name, counting);
             }
             defined.definition().weighted().forEach(check -> wanted.put(keyOf(name, check), List.of(check)));
-            defined.definition().roleCheck().ifPresent(check -> wanted.put(keyOf(name, check), List.of(check)));
+            defined.definition().roleCheck().ifPresent(check -> {
+                String key = keyOf(name, check);
+                Role known = former.get(key);
+                wanted.put(key, List.of(check));
+                roles.put(key, new Role(name, check, known == null ? newHistory(key) : known.history));
+            });
         });
-        passedOnce.retainAll(wanted.keySet());
         health.keySet().retainAll(wanted.keySet());
         failingSince.keySet().retainAll(wanted.keySet());
         if (!wanted.equals(watched)) {
             watched = wanted;
             checks.watch(wanted);
+        }
+    }
+
+    /** The check may have run before it became a role check. */
+    private RoleHistory newHistory(String key) {
+        RoleHistory history = new RoleHistory(startingUntil);
+        if (health.get(key) == VipHealth.PASSING) {
+            history.passes();
+        }
+        return history;
+    }
+
+    /** Sets the VIPs for which the log has this node as one of several that may have the role. */
+    public void disputed(Predicate<String> vips) {
+        boolean other = false;
+        for (Role role : roles.values()) {
+            other |= role.history.disputed(vips.test(role.vip), clock.getAsLong());
+        }
+        if (other) {
+            changed();
         }
     }
 
@@ -191,8 +222,13 @@ public final class EligibilityReporter {
     /** Records a change in a VIP's health on this node, or in the result of a check that has its own key. */
     public void healthChanged(String vip, VipHealth now) {
         if (watched.containsKey(vip) && health.put(vip, now) != now) {
-            if (now == VipHealth.PASSING) {
-                passedOnce.add(vip);
+            Role role = roles.get(vip);
+            if (role != null && now == VipHealth.PASSING) {
+                role.history.passes();
+            } else if (role != null && now == VipHealth.FAILING) {
+                long at = clock.getAsLong();
+                role.history.fails(
+                        failingSince.getOrDefault(vip, at), role.check.timing().interval(), at);
             }
             if (watched.size() < MANY) {
                 changed();
@@ -330,12 +366,10 @@ public final class EligibilityReporter {
             case PASSING -> Optional.empty();
             case UNKNOWN -> Optional.of(InabilityReason.ROLE_UNCHECKED);
             case FAILING -> {
-                long left = startingNanosLeft.getAsLong();
-                if (left <= 0 || passedOnce.contains(key)) {
-                    yield Optional.of(InabilityReason.NO_ROLE);
-                }
-                started.within(Duration.ofNanos(left));
-                yield Optional.of(InabilityReason.NO_ROLE_YET);
+                RoleHistory.Failure failure =
+                        Objects.requireNonNull(roles.get(key)).history.failure(clock.getAsLong());
+                failure.holdsFor().ifPresent(started::within);
+                yield Optional.of(failure.reason());
             }
         };
     }

@@ -635,6 +635,9 @@ public final class LocalHolder implements StandInHolder, HolderListener, Segment
         if (KnownVips.differ(before, state, parts.self())) {
             defined(KnownVips.of(state, parts.self()), state.lastDefinition());
         }
+        abilities.disputed(name -> state.vip(name)
+                .filter(vip -> vip.claimantList().contains(parts.self()))
+                .isPresent());
         bindings.tick();
     }
 

@@ -63,6 +63,10 @@ public final class ObstacleText {
             case ROLE_DISPUTED ->
                 "let the agent on the other node run for " + EligibilityReporter.SERVICE_STARTS_WITHIN.toSeconds()
                         + " s. If that node is gone for good, run 'quorumvip members remove NAME'";
+            case ROLE_MAY_RETURN ->
+                "wait up to " + EligibilityReporter.SERVICE_STARTS_WITHIN.toSeconds()
+                        + " s. If the other node was demoted on purpose, end the wait with "
+                        + commands.move(names.getFirst());
             case ROLE_UNCONFIRMED -> "wait for the checks on the other nodes";
             case OTHER_TIMING -> "change failover-profile on " + nodes;
             case NO_INTERFACE ->
