@@ -57,6 +57,8 @@
         <includes>
           <include>quorumvip.service</include>
           <include>quorumvip-fence@.socket</include>
+          <include>quorumvip-units.socket</include>
+          <include>quorumvip-units@.service</include>
         </includes>
         <targetPath>dev/quorumvip/cli/manifest</targetPath>
       </resource>

@@ -62,7 +62,11 @@ public final class ScriptBench implements CommandBench {
     }
 
     public ScriptBench with(String file) {
-        write(root.resolve(file), file);
+        return with(file, file);
+    }
+
+    public ScriptBench with(String file, String text) {
+        write(root.resolve(file), text);
         return this;
     }
 

@@ -193,6 +193,8 @@ public final class ManifestCommand implements Runnable {
         /** A unit keeps its state below this directory, and cannot write to the rest of the machine. */
         private static final String STATE = "/var/lib/";
 
+        private static final String PACKAGED_CONFIG = "Environment=QUORUMVIP_CONFIG=/etc/quorumvip/quorumvip.yaml";
+
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();
 
@@ -212,9 +214,7 @@ public final class ManifestCommand implements Runnable {
             String packaged = TemplateValues.text("quorumvip.service");
             // What is before the first section tells of another way to install it.
             String unit = packaged.substring(packaged.indexOf("[Unit]"))
-                    .replace(
-                            "Environment=QUORUMVIP_CONFIG=/etc/quorumvip/quorumvip.yaml",
-                            "Environment=QUORUMVIP_DATA_DIR=" + dataDir)
+                    .replace(PACKAGED_CONFIG, "Environment=QUORUMVIP_DATA_DIR=" + dataDir)
                     .replace("EnvironmentFile=-/etc/quorumvip/quorumvip.env", "EnvironmentFile=" + environment)
                     .replace("StateDirectory=quorumvip", "StateDirectory=" + dataDir.substring(STATE.length()));
             return List.of(
@@ -224,7 +224,19 @@ public final class ManifestCommand implements Runnable {
                     new ManifestFile(
                             "/etc/systemd/system/quorumvip-fence@.socket",
                             "keeps the kernel fence while the agent does not run",
-                            TemplateValues.text("quorumvip-fence@.socket")));
+                            TemplateValues.text("quorumvip-fence@.socket")),
+                    new ManifestFile(
+                            "/etc/systemd/system/quorumvip-units.socket",
+                            "lets the agent ask for the units of virtual IPs",
+                            TemplateValues.text("quorumvip-units.socket")),
+                    new ManifestFile(
+                            "/etc/systemd/system/quorumvip-units@.service",
+                            "starts and stops those units",
+                            TemplateValues.text("quorumvip-units@.service")
+                                    .replace(
+                                            PACKAGED_CONFIG,
+                                            "Environment=QUORUMVIP_CONFIG="
+                                                    + config(values).path())));
         }
 
         @Override

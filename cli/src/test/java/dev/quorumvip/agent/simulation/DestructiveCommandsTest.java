@@ -206,6 +206,8 @@ class DestructiveCommandsTest {
                 bench -> bench.memberAt().orElse("").equals("192.0.2.31:8800") && bench.replacesAMember();
         Given<ClusterBench> first = CLUSTER.and("n0 was set up by init", ClusterBench::awaitingInstructions)
                 .and("recovered on n1", ClusterBench::recoveredElsewhere);
+        String guard = "etc/systemd/system/dnsmasq.service.d/zz-quorumvip.conf";
+        Given<ScriptBench> guarded = PACKAGE.and("a guarded unit", bench -> bench.with(guard));
         return Stream.of(
                 finishes(FRESH, INIT, joined.and(bench -> bench.hasVip("default"))),
                 finishes(FRESH, "init --bind-cluster 192.0.2.11", joined),
@@ -225,6 +227,15 @@ class DestructiveCommandsTest {
                         PACKAGE,
                         "before-remove remove",
                         bench -> !bench.has("active/quorumvip") && !bench.has("fence")),
+                finishes(guarded, "before-remove remove", bench -> !bench.has(guard)),
+                finishes(guarded, "after-remove upgrade", bench -> !bench.has(guard)),
+                finishes(
+                        guarded.and(
+                                "a release with units",
+                                bench -> bench.with(
+                                        "usr/lib/systemd/system/quorumvip.service", "Wants=quorumvip-units.socket")),
+                        "after-remove upgrade",
+                        bench -> bench.has(guard)),
                 finishes(
                         PACKAGE,
                         "after-remove purge",

@@ -273,6 +273,11 @@ class ManifestCommandTest {
                         "EnvironmentFile=/etc/vip/quorumvip.env",
                         "Environment=QUORUMVIP_DATA_DIR=/var/lib/vip/agent",
                         "StateDirectory=vip/agent");
+        assertThat(directory.resolve("etc/systemd/system/quorumvip-units.socket"))
+                .content()
+                .contains("ListenStream=");
+        assertThat(lines(Files.readString(directory.resolve("etc/systemd/system/quorumvip-units@.service"))))
+                .contains("Environment=QUORUMVIP_CONFIG=/etc/vip/quorumvip.yaml");
         assertThat(lines(Files.readString(directory.resolve("etc/vip/quorumvip.env"))))
                 .containsExactly(
                         "QUORUMVIP_CONFIG=/etc/vip/quorumvip.yaml",
