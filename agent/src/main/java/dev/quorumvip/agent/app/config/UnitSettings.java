@@ -58,6 +58,11 @@ public final class UnitSettings {
                         && !name.matches("quorumvip(-units|-fence|-elect)?[.@].*"));
     }
 
+    /** The reason for refusing {@code units} or {@code stop-time} in another place of the file. */
+    static String misplaced(String vip) {
+        return "belongs in the section 'services', as in 'services: {" + vip + ": {units: [nginx.service]}}'";
+    }
+
     UnitGroup read(ObjectFields fields) {
         if (!fields.has(UNITS) || fields.isEmptyList(UNITS)) {
             fields.problem(UNITS, ProblemReason.MISSING_FIELD, "is missing: list the units, such as [dnsmasq.service]");

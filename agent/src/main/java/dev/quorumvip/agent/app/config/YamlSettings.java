@@ -148,11 +148,7 @@ final class YamlSettings {
             case VIPS -> readNamed(VIPS, value, "their definitions", this::addVip);
             case HOOKS -> readNamed(HOOKS, value, "their hooks", this::addHook);
             case UnitSettings.KEY -> readNamed(UnitSettings.KEY, value, "their units", this::addUnits);
-            case UnitSettings.UNITS ->
-                problem(
-                        written,
-                        value.line(),
-                        "belongs to a virtual IP, as in 'services: {web: {units: [nginx.service]}}'");
+            case UnitSettings.UNITS -> problem(written, value.line(), UnitSettings.misplaced("web"));
             case PROVIDER -> provider = readObject(PROVIDER, value, PROVIDER_FIELDS, YamlSettings::readProvider);
             case AllowedCommands.KEY -> readCheckCommands(value);
             default -> readSetting(written, name, value);
@@ -328,7 +324,12 @@ final class YamlSettings {
     }
 
     private void problems(String key, YamlValue value, List<FieldProblem> wrong) {
-        wrong.forEach(problem -> problem(key + "." + problem.field(), value.line(), problem.message()));
+        for (FieldProblem each : wrong) {
+            boolean ofUnits =
+                    each.reason() == ProblemReason.UNKNOWN_FIELD && UnitSettings.FIELDS.contains(each.field());
+            String vip = key.contains(".") ? key.substring(key.indexOf('.') + 1) : "web";
+            problem(key + "." + each.field(), value.line(), ofUnits ? UnitSettings.misplaced(vip) : each.message());
+        }
     }
 
     private void problem(String key, int line, String reason) {

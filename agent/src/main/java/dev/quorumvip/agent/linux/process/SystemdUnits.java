@@ -36,6 +36,9 @@ public final class SystemdUnits implements UnitSupervisor, AutoCloseable {
     /** TimeoutSec in quorumvip-units@.service. */
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(12);
 
+    private static final String NO_ANSWER =
+            "quorumvip-units@.service has not answered. It needs /bin/bash; see \"journalctl -u 'quorumvip-units@*'\"";
+
     private static final Executor TASKS = work -> Threads.task("units").start(work);
 
     private final Path socket;
@@ -110,12 +113,15 @@ public final class SystemdUnits implements UnitSupervisor, AutoCloseable {
     }
 
     private void ask(String request) throws IOException {
-        try (LineSocket service = connect(request)) {
-            Answer answer = Answer.of(service.read(ANSWER_WITHIN).orElse(""));
-            if (!answer.keyword().equals("ok")) {
-                throw new IOException(
-                        answer.rest().isEmpty() ? "quorumvip-units@.service has not answered" : answer.rest());
-            }
+        LineSocket service = connect(request);
+        Answer answer;
+        try (service) {
+            answer = Answer.of(service.read(ANSWER_WITHIN).orElse(""));
+        } catch (IOException e) {
+            throw new IOException(NO_ANSWER, e);
+        }
+        if (!answer.keyword().equals("ok")) {
+            throw new IOException(answer.rest().isEmpty() ? NO_ANSWER : answer.rest());
         }
     }
 

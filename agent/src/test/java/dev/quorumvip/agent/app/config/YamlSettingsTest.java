@@ -290,7 +290,9 @@ class YamlSettingsTest {
             services: {a: {units: ['x*']}}               | services.a.units[0]  | must be the name
             services: {a: {units: [x@.service]}}         | services.a.units[0]  | must be the name
             units: [x]                                   | units                | services:
-            vips: {a: {address: 192.0.2.5, units: [x]}}  | vips.a.units         | units
+            vips: {a: {address: 192.0.2.5, units: [x]}}  | vips.a.units         | services: {a: {units:
+            hooks: {a: {units: [x]}}                     | hooks.a.units        | services: {a: {units:
+            hooks: {a: {stop-time: 5s}}                  | hooks.a.stop-time    | services: {a: {units:
             """)
     void refusesWrongUnits(String text, String key, String reason) throws IOException {
         write(text);
