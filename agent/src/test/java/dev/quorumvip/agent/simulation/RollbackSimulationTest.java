@@ -32,6 +32,9 @@ class RollbackSimulationTest {
     /** Long enough for peers to learn of a change. */
     private static final Duration MOMENT = Duration.ofSeconds(2);
 
+    private static final int OLD_SECRET = 41;
+    private static final int NEW_SECRET = 42;
+
     @ParameterizedTest
     @EnumSource(names = {"ALL", "WITHOUT_GENERATIONS"})
     void aFormerOnlyVoterRejoinsAsANewMember(RollbackRules rules) {
@@ -62,6 +65,79 @@ class RollbackSimulationTest {
         awaitRepair(cluster, second);
         assertThat(first.node).isNotEqualTo(before);
         assertThat(cluster.groups).as("no recovery").hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {SimulatedSecrets.NONE, OLD_SECRET})
+    void aSnapshotThatLacksTheSecretWaitsForItAndThenRejoins(int secret) {
+        AdministeredCluster cluster = AdministeredCluster.of(2);
+        SimulatedMachine first = rollBackBeforeTheSecret(cluster, secret);
+        SimulatedMachine second = cluster.world.machines().getLast();
+        NodeId before = first.node;
+        assertThat(cluster.node(first).orElseThrow().lifecycle().whyOutside())
+                .contains(new Diagnostic.SecretMayBeOutdated(second.address));
+
+        cluster.secrets.tokens.put(first, NEW_SECRET);
+        first.kill();
+        cluster.start(first);
+
+        awaitRepair(cluster, second);
+        assertThat(first.node).isNotEqualTo(before);
+    }
+
+    @Test
+    void ignoringAMemberWithAnotherSecretLetsTheOldVoterServe() {
+        AdministeredCluster cluster = AdministeredCluster.of(2);
+        cluster.secrets.sabotage = SimulatedSecrets.Sabotage.OTHER_SECRET_IS_IGNORED;
+        assertThatThrownBy(() -> rollBackBeforeTheSecret(cluster, OLD_SECRET))
+                .isInstanceOf(AdministratorChecks.OldFactError.class);
+    }
+
+    /** Returns the former only voter, two minutes after it has started with the given secret. */
+    private static SimulatedMachine rollBackBeforeTheSecret(AdministeredCluster cluster, int secret) {
+        SimulatedMachine first = cluster.form().world.machines().getFirst();
+        useSecret(cluster, secret);
+        Runnable rollBack = cluster.snapshot(first);
+        useSecret(cluster, NEW_SECRET);
+        cluster.secrets.given = false;
+        move(cluster, cluster.world.machines().getLast());
+        cluster.expect("the vote follows", () -> !cluster.state().isVoter(first.node) && cluster.isWhole());
+        stop(cluster, first);
+
+        rollBack.run();
+        startBehindBlockedPort(cluster, first, PORT_BLOCKS);
+        cluster.world.time.pass(Duration.ofMinutes(2).minus(PORT_BLOCKS));
+        return first;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOnlyVoterServesOnceThePeerWithAnotherSecretIsStoppedOrWiped(boolean wiped) {
+        AdministeredCluster cluster = AdministeredCluster.of(2).form();
+        SimulatedMachine voter = cluster.world.machines().getFirst();
+        SimulatedMachine spare = cluster.world.machines().getLast();
+        cluster.world.machines().forEach(SimulatedMachine::kill);
+        useSecret(cluster, NEW_SECRET);
+        spare.disk.secrets = List.of(OLD_SECRET);
+        cluster.secrets.given = false;
+        cluster.world.machines().forEach(cluster::start);
+        cluster.world.time.pass(Duration.ofMinutes(1));
+        assertThat(cluster.node(voter).orElseThrow().lifecycle().cluster()).isEmpty();
+
+        spare.kill();
+        if (wiped) {
+            spare.wipe(cluster.world.newNode());
+            cluster.start(spare);
+            voter.kill();
+            cluster.start(voter);
+        }
+
+        cluster.world.time.pass(Duration.ofSeconds(35));
+        assertThat(cluster.works()).isTrue();
+    }
+
+    private static void useSecret(AdministeredCluster cluster, int secret) {
+        cluster.world.machines().forEach(machine -> machine.disk.secrets = List.of(secret));
     }
 
     @Test

@@ -9,8 +9,8 @@ record SimulatedProbes(AdministeredCluster cluster, SimulatedMachine machine) im
     public boolean hasOtherSecret(ClusterAddress member) {
         return cluster.world.machines().stream()
                 .filter(other -> other.address.equals(member) && other.runs())
-                .anyMatch(
-                        other -> cluster.withOtherSecret.contains(other) != cluster.withOtherSecret.contains(machine));
+                .anyMatch(other -> cluster.withOtherSecret.contains(other) != cluster.withOtherSecret.contains(machine)
+                        || cluster.secrets.hasHeardOtherSecret(machine, other));
     }
 
     @Override

@@ -27,7 +27,9 @@ final class SimulatedSecrets implements SimulatedNetwork.Seals {
         /** A member is taken for a machine that runs none. */
         MEMBERS_GO_UNNOTICED,
         /** A migrating member that has a secret says that it has none. */
-        EARLIER_SECRET_IS_CONCEALED
+        EARLIER_SECRET_IS_CONCEALED,
+        /** A member with another secret is taken for a silent one. */
+        OTHER_SECRET_IS_IGNORED
     }
 
     /** The machines that report no secret although they understand the others. Only for {@link #given}. */
@@ -49,6 +51,7 @@ final class SimulatedSecrets implements SimulatedNetwork.Seals {
 
     private final AdministeredCluster cluster;
     private final Map<SimulatedLife, List<Integer>> notPersisted = new HashMap<>();
+    private final Map<SimulatedLife, Set<SimulatedMachine>> unreadable = new HashMap<>();
     private int generated;
 
     SimulatedSecrets(AdministeredCluster cluster) {
@@ -69,6 +72,7 @@ final class SimulatedSecrets implements SimulatedNetwork.Seals {
             return false;
         }
         if (!Collections.disjoint(of(from), of(to))) {
+            unreadableAt(to).remove(from);
             return true;
         }
         notice(to, from);
@@ -78,7 +82,16 @@ final class SimulatedSecrets implements SimulatedNetwork.Seals {
         return false;
     }
 
+    boolean hasHeardOtherSecret(SimulatedMachine at, SimulatedMachine other) {
+        return sabotage != Sabotage.OTHER_SECRET_IS_IGNORED && unreadableAt(at).contains(other);
+    }
+
+    private Set<SimulatedMachine> unreadableAt(SimulatedMachine machine) {
+        return unreadable.computeIfAbsent(machine.life(), _ -> new HashSet<>());
+    }
+
     private void notice(SimulatedMachine at, SimulatedMachine other) {
+        unreadableAt(at).add(other);
         cluster.node(at)
                 .ifPresent(node -> node.run(() -> node.lifecycle().secret().unreadable(other.address)));
     }

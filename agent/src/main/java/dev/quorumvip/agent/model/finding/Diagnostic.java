@@ -50,6 +50,9 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     /** The member does not hand the cluster secret to this node. */
     record SecretWithheld(ClusterAddress member, SecretAnswer answer) implements OfCluster {}
 
+    /** A restarted only voter cannot ask this member whether its disk was rolled back, because their secrets differ. */
+    record SecretMayBeOutdated(ClusterAddress member) implements OfCluster {}
+
     /** The agent belongs to no cluster, and no other finding says why. */
     record OutsideCluster(String node, MembershipState state) implements OfCluster {}
 

@@ -518,6 +518,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return Optional.empty();
         } else if (gate.obstacle().isPresent()) {
             return gate.obstacle();
+        } else if (startGate.heldFor().isPresent()) {
+            return startGate.heldFor().map(Diagnostic.SecretMayBeOutdated::new);
         } else if (!startGate.awaited().isEmpty()) {
             return Optional.of(Diagnostic.Awaits.MEMBERS);
         }

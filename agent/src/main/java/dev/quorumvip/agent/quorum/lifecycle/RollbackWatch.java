@@ -15,8 +15,11 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +35,8 @@ import org.slf4j.LoggerFactory;
  *   <li>This node was the only voter at its start, and a peer knows the voter set after the next. That set cannot exist before this
  *       node has written that it has retired its own.
  * </ul>
+ *
+ * <p>A member with another secret can prove nothing, but this disk may be older than that secret. So an only voter waits for it.
  *
  * <p>Must be used on the agent's loop.
  */
@@ -70,6 +75,9 @@ final class RollbackWatch {
 
     /** The members that have not yet told an only voter which voters they know. */
     private final NavigableSet<ClusterAddress> votersUnknown = new TreeSet<>();
+
+    /** Those of them that have another secret, and when each was first heard or last accepted a connection. */
+    private final NavigableMap<ClusterAddress, Long> unreadable = new TreeMap<>();
 
     private Optional<VoterSetVersion> onlyVoterIn = Optional.empty();
     private Optional<Progress> recorded = Optional.empty();
@@ -145,6 +153,7 @@ final class RollbackWatch {
                 .filter(votersUnknown::contains)
                 .limit(MOST_SPARES)
                 .forEach(this::lookForMachine);
+        holdForUnreadable();
         loop.after(TICK, this::tick);
     }
 
@@ -155,6 +164,28 @@ final class RollbackWatch {
         if (node.recovery().isLost(member)) {
             gate.networkWorks();
         }
+        if (host.probes().hasOtherSecret(member)) {
+            unreadable.putIfAbsent(member, loop.now());
+            host.probes().ifAccepts(member, () -> unreadable.replace(member, loop.now()));
+            node.secret().seek(List.of(member));
+        }
+    }
+
+    /** An agent that accepts no connection for so long is in no cluster, such as one that has lost its data. */
+    private void holdForUnreadable() {
+        unreadable.keySet().removeIf(member -> !host.probes().hasOtherSecret(member));
+        Optional<ClusterAddress> peer = unreadable.entrySet().stream()
+                .filter(seen -> loop.now() - seen.getValue() < StartGate.LIMIT.toNanos())
+                .map(Map.Entry::getKey)
+                .findFirst();
+        if (peer.isPresent() && gate.heldFor().isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("address", peer.get())
+                    .log(
+                            "a member has another cluster secret, so this node's data may be outdated and it holds no VIPs: "
+                                    + "run 'quorumvip status' for the remedy");
+        }
+        gate.holdFor(peer);
     }
 
     private void save(Runnable then) {

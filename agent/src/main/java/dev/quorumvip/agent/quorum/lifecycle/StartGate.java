@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -16,6 +17,7 @@ import java.util.TreeSet;
  * After all awaited peers have answered: open.
  * After the network has proven to work: open within {@link #GRACE}.
  * After {@link #LIMIT}: open.
+ * While an awaited peer runs with another secret: stay closed. Afterwards: open within {@link #GRACE}.
  * </pre>
  */
 final class StartGate {
@@ -28,6 +30,8 @@ final class StartGate {
     private final AgentLoop loop;
     private final NavigableSet<ClusterAddress> awaited = new TreeSet<>();
     private final List<Runnable> waiting = new ArrayList<>();
+    private Optional<ClusterAddress> heldFor = Optional.empty();
+    private long holds;
     private boolean open = true;
 
     StartGate(AgentLoop loop) {
@@ -44,7 +48,7 @@ final class StartGate {
         if (awaited.isEmpty()) {
             open();
         } else {
-            loop.after(limit, this::open);
+            openAfter(limit);
         }
     }
 
@@ -66,8 +70,30 @@ final class StartGate {
 
     void networkWorks() {
         if (!awaited.isEmpty()) {
-            loop.after(GRACE, this::open);
+            openAfter(GRACE);
         }
+    }
+
+    /** Sets or clears the peer that runs with another secret, and so cannot tell what it knows. */
+    void holdFor(Optional<ClusterAddress> peer) {
+        if (!peer.equals(heldFor)) {
+            heldFor = peer;
+            holds++;
+            networkWorks();
+        }
+    }
+
+    Optional<ClusterAddress> heldFor() {
+        return heldFor;
+    }
+
+    private void openAfter(Duration wait) {
+        long since = holds;
+        loop.after(wait, () -> {
+            if (holds == since && heldFor.isEmpty()) {
+                open();
+            }
+        });
     }
 
     void whenOpen(Runnable work) {
@@ -81,6 +107,7 @@ final class StartGate {
     private void open() {
         open = true;
         awaited.clear();
+        heldFor = Optional.empty();
         List<Runnable> due = List.copyOf(waiting);
         waiting.clear();
         due.forEach(Runnable::run);

@@ -48,6 +48,13 @@ final class ClusterSection {
                 FindingCode.NO_CLUSTER.of(
                         "this node has restarted, and asks the other members whether its data is current",
                         "wait. Without an answer, the agent continues after 30 s");
+            case Diagnostic.SecretMayBeOutdated(var member) ->
+                FindingCode.NO_CLUSTER.of(
+                        "this node holds no VIPs, because its data may be outdated: the agent at " + member
+                                + " has another cluster secret",
+                        "if this machine was restored from a snapshot, give it the current secret with cluster-secret-file,"
+                                + " or start it with --join and a --token from 'quorumvip members add'."
+                                + " Otherwise give that agent this secret, or stop it and wait 30 s");
             case Diagnostic.NotAdmitted(var contacts, var refused, var answer) ->
                 noCluster(
                         (refused

@@ -64,6 +64,7 @@ final class CatalogueSamples {
                 new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.TOKEN_EXPIRED),
                 new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.TOKEN_INVALID),
                 new Diagnostic.SecretWithheld(ADDRESS, SecretAnswer.NO_ANSWER),
+                new Diagnostic.SecretMayBeOutdated(ADDRESS),
                 new Diagnostic.OutsideCluster("a", MembershipState.JOINING),
                 new Diagnostic.ClusterReplaced(ADDRESS),
                 new Diagnostic.Removed(),
