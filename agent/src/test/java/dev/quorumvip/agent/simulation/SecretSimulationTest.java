@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.SecretAnswer;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.quorum.secret.SecretDesk;
 import dev.quorumvip.agent.simulation.SimulatedSecrets.Sabotage;
@@ -35,6 +36,22 @@ class SecretSimulationTest {
     @Test
     void machinesThatJoinTheFirstEndWithOneSecret() {
         forEachSeed(seed -> foundInAStorm(3, 0, seed, Sabotage.NONE));
+    }
+
+    @Test
+    void aMachineThatIsInstructedToJoinGetsTheSecret() {
+        create(2, 0, 1);
+        admit(0);
+        cluster.settings =
+                (machine, usual) -> new NodeSettings(usual.name(), true, List.of(), List.of(), usual.foundingVips());
+        cluster.start(machine(1));
+        pass(Duration.ofSeconds(1));
+        SimulatedNode node = cluster.node(machine(1)).orElseThrow();
+
+        var _ = node.ask(() -> node.lifecycle().instruct(new Instruction.Join(List.of(machine(0).address))));
+
+        admit(1);
+        expectOneSecret();
     }
 
     @Test

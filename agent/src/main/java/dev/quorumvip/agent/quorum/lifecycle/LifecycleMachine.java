@@ -131,7 +131,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                     @Override
                     public void join(List<ClusterAddress> members) {
                         if (!stopping) {
-                            join(members);
+                            LifecycleMachine.this.join(members);
                         }
                     }
                 });
