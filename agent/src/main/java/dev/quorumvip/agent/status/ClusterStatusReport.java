@@ -145,9 +145,16 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         boolean confirmed = confirmed(cluster, now);
         List<MemberStatus> members = members(cluster, now);
         Eligibility eligibility = cluster.eligibility(state, heardSpan, now);
+        ObstacleAllowance allowance = ObstacleAllowance.ofOneView();
         return new View(
                 state.vips().values().stream()
-                        .map(v -> vip(v, state, cluster, eligibility, confirmed, now))
+                        .map(v -> vip(
+                                v,
+                                state,
+                                cluster,
+                                obstacles(v, state, eligibility, allowance, confirmed),
+                                confirmed,
+                                now))
                         .toList(),
                 members,
                 new RebalanceStatus(state.rebalancing(), state.keptEven()),
@@ -187,8 +194,11 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     public Optional<VipStatus> vip(String name, MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
+        Eligibility eligibility = cluster.eligibility(state, heardSpan, now);
+        ObstacleAllowance allowance = ObstacleAllowance.ofOneView();
         return state.vip(name)
-                .map(v -> vip(v, state, cluster, cluster.eligibility(state, heardSpan, now), confirmed, now));
+                .map(v ->
+                        vip(v, state, cluster, obstacles(v, state, eligibility, allowance, confirmed), confirmed, now));
     }
 
     /** The view of a cluster that cannot be reached: all states in it are unknown. */
@@ -240,8 +250,12 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     private VipStatus vip(
-            Vip vip, ClusterState state, MemberFacts cluster, Eligibility eligibility, boolean confirmed, long now) {
-        Map<String, Set<Obstacle>> obstacles = confirmed ? obstacles(vip, state, eligibility) : Map.of();
+            Vip vip,
+            ClusterState state,
+            MemberFacts cluster,
+            Map<String, Set<Obstacle>> obstacles,
+            boolean confirmed,
+            long now) {
         @Nullable HolderStatus holder = null;
         VipState where = VipState.UNKNOWN;
         if (confirmed) {
@@ -277,7 +291,11 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 confirmed ? ObstacleStatus.of(obstacles) : null);
     }
 
-    private static Map<String, Set<Obstacle>> obstacles(Vip vip, ClusterState state, Eligibility eligibility) {
+    private static Map<String, Set<Obstacle>> obstacles(
+            Vip vip, ClusterState state, Eligibility eligibility, ObstacleAllowance allowance, boolean confirmed) {
+        if (!confirmed) {
+            return Map.of();
+        }
         Map<String, Set<Obstacle>> byNode = new TreeMap<>();
         for (Member member : state.members().values()) {
             Set<Obstacle> obstacles = eligibility.obstacles(member, vip);
@@ -285,7 +303,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 byNode.put(member.name(), obstacles);
             }
         }
-        return byNode;
+        return allowance.take(vip.name(), vip.lastHolder().map(node -> name(node, state)), byNode);
     }
 
     private static List<InabilityStatus> unable(Map<String, Set<Obstacle>> obstacles) {
