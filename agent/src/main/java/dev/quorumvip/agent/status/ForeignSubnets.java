@@ -90,9 +90,7 @@ public final class ForeignSubnets {
 
     /** This machine's addresses, without virtual IPs, which agents bind as single addresses. */
     private static List<BoundAddress> withSubnet(AddressTable own) throws IOException {
-        return own.list().stream()
-                .filter(address -> address.prefixLength() < Cidr.bits(address.ip()))
-                .toList();
+        return own.list(BoundAddress::hasSubnet);
     }
 
     private static List<BoundAddress> listed(AddressTable own) {

@@ -102,7 +102,7 @@ record TranslationChecks(HostFiles host) {
         if (!tables.contains("nat") && !tables.contains("mangle")) {
             return List.of();
         }
-        Program.Output saved = Program.tool(command, SAVE_TIMEOUT);
+        Program.Output saved = Program.tool(command, SAVE_TIMEOUT, LEGACY_RULE.asMatchPredicate());
         if (!saved.succeeded()) {
             throw new IOException(command.getFirst() + " failed with exit status "
                     + saved.status().orElseThrow());

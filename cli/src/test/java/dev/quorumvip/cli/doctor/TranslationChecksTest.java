@@ -62,6 +62,18 @@ class TranslationChecksTest {
                 .withMessageContaining("cannot be read");
     }
 
+    /** As on a node of a large Kubernetes cluster, the rules are more than a tool's output may take in memory. */
+    @Test
+    void findsALegacyRuleAfterAnyNumberOfOthers(@TempDir Path root) throws IOException {
+        FakeHost host = new FakeHost(root);
+        host.file("/proc/net/ip_tables_names", "nat\n");
+        String rules = "yes ':KUBE-SEP-" + "X".repeat(1_000) + " - [0:0]' | head -n 70000;"
+                + " echo '-A DOCKER -d 192.0.2.50/32 -j DNAT --to-destination 172.17.0.2'";
+
+        assertThat(new TranslationChecks(host.files()).legacyRules("ip", List.of("sh", "-c", rules)))
+                .containsExactly(new Translation(NEAR, "iptables-legacy, chain DOCKER"));
+    }
+
     @Test
     void warnsOfFlowOffload() {
         assertThat(TranslationChecks.flowOffload(List.of()).level()).isEqualTo(Level.OK);

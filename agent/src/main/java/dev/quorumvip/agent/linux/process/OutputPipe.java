@@ -7,6 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,18 +28,24 @@ final class OutputPipe implements AutoCloseable {
     private final int mostBytes;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-    private OutputPipe(int readEnd, int mostBytes) {
+    private final @Nullable Predicate<String> wantedLines;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private long skipped;
+
+    private OutputPipe(int readEnd, int mostBytes, @Nullable Predicate<String> wantedLines) {
+        this.wantedLines = wantedLines;
         this.mostBytes = mostBytes;
         this.readEnd = readEnd;
     }
 
-    static OutputPipe open(int mostBytes) throws IOException {
+    /** @param wantedLines keeps only the complete lines that it accepts; null keeps all output */
+    static OutputPipe open(int mostBytes, @Nullable Predicate<String> wantedLines) throws IOException {
         int[] ends = new int[2];
         if (Libc.pipe2(ends, Libc.O_CLOEXEC | Libc.O_NONBLOCK) < 0) {
             throw new IOException("the program cannot be started: " + Errno.describe(Libc.errno()));
         }
         Libc.close(ends[1]);
-        return new OutputPipe(ends[0], mostBytes);
+        return new OutputPipe(ends[0], mostBytes, wantedLines);
     }
 
     /** Opening this file gives a new, blocking end of the pipe, for writing or for reading. */
@@ -53,14 +61,40 @@ final class OutputPipe implements AutoCloseable {
             if (read <= 0) {
                 return read < 0;
             }
-            kept.write(part, 0, Math.min(read, mostBytes - kept.size()));
+            if (wantedLines == null) {
+                keep(part, read);
+            } else {
+                keepLines(part, read, wantedLines);
+            }
             taken += read;
         }
         return true;
     }
 
-    int size() {
-        return kept.size();
+    private void keep(byte[] bytes, int length) {
+        kept.write(bytes, 0, Math.min(length, mostBytes - kept.size()));
+    }
+
+    private void keepLines(byte[] bytes, int length, Predicate<String> wanted) {
+        int start = 0;
+        for (int i = 0; i < length; i++) {
+            if (bytes[i] == '\n') {
+                line.write(bytes, start, i + 1 - start);
+                start = i + 1;
+                if (wanted.test(line.toString(StandardCharsets.UTF_8).stripTrailing())) {
+                    keep(line.toByteArray(), line.size());
+                } else {
+                    skipped += line.size();
+                }
+                line.reset();
+            }
+        }
+        line.write(bytes, start, Math.clamp(mostBytes - line.size(), 0, length - start));
+    }
+
+    /** The bytes that were kept, or skipped as unwanted lines. */
+    long size() {
+        return kept.size() + skipped;
     }
 
     String text() {

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a program to its end. The program gets no input, runs in the root directory, and has no environment except a
@@ -72,7 +74,7 @@ public record Program(List<String> command, Map<String, String> environment, Dur
      */
     public Ended run(MonotonicClock clock) throws IOException, InterruptedException {
         // A character has at most four bytes.
-        Output output = run(clock, 4 * REASON_CHARACTERS);
+        Output output = run(clock, 4 * REASON_CHARACTERS, null);
         String how = output.status().isPresent()
                 ? "exit status " + output.status().getAsInt()
                 : "killed after " + timeout.toMillis() + " ms";
@@ -85,9 +87,10 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         return QUOTED_OUTPUT.matcher(text).replaceAll("$1: " + Matcher.quoteReplacement(replacement));
     }
 
-    private Output run(MonotonicClock clock, int mostBytes) throws IOException, InterruptedException {
+    private Output run(MonotonicClock clock, int mostBytes, @Nullable Predicate<String> wantedLines)
+            throws IOException, InterruptedException {
         long deadline = clock.nanos() + timeout.toNanos();
-        try (OutputPipe output = OutputPipe.open(mostBytes)) {
+        try (OutputPipe output = OutputPipe.open(mostBytes, wantedLines)) {
             Process process = start(output);
             try {
                 return end(process, output, () -> deadline - clock.nanos());
@@ -105,8 +108,15 @@ public record Program(List<String> command, Map<String, String> environment, Dur
      * @throws IOException if it cannot be started, or does not end in time
      */
     public static Output tool(List<String> command, Duration timeout) throws IOException {
+        return tool(command, timeout, null);
+    }
+
+    /** The same for a tool that prints a table of any size. The other lines take no memory. */
+    public static Output tool(List<String> command, Duration timeout, @Nullable Predicate<String> wantedLines)
+            throws IOException {
         try {
-            Output output = new Program(command, System.getenv(), timeout).run(System::nanoTime, TOOL_OUTPUT_BYTES);
+            Output output = new Program(command, System.getenv(), timeout)
+                    .run(System::nanoTime, TOOL_OUTPUT_BYTES, wantedLines);
             if (output.status().isEmpty()) {
                 throw new IOException("it did not end within " + DurationText.of(timeout));
             }
@@ -124,7 +134,7 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         for (long left = timeout.toNanos(); left > 0; left = nanosLeft.getAsLong()) {
             boolean ended = process.waitFor(Math.min(pause.toNanos(), left), TimeUnit.NANOSECONDS);
             // The output is also read while the program runs, because it would block otherwise.
-            int before = output.size();
+            long before = output.size();
             output.drain();
             if (ended) {
                 return new Output(OptionalInt.of(process.exitValue()), output.text());

@@ -42,6 +42,11 @@ public record BoundAddress(
         this(ip, prefixLength, interfaceIndex, ours, validLifetime, true);
     }
 
+    /** False for a single address, of which kube-proxy's IPVS mode has one for each Service. */
+    public boolean hasSubnet() {
+        return prefixLength < Cidr.bits(ip);
+    }
+
     /** Where it is. */
     public AddressOnLink place() {
         return new AddressOnLink(interfaceIndex, ip, prefixLength);

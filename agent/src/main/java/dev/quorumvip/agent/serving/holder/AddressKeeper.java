@@ -448,7 +448,8 @@ public final class AddressKeeper {
     private Set<AddressOnLink> present(Set<AddressOnLink> believedGone) {
         Set<AddressOnLink> there = new HashSet<>();
         try {
-            addresses.list().forEach(address -> there.add(address.place()));
+            Set<AddressOnLink> held = Set.copyOf(Binding.addresses(holdings.all()));
+            addresses.list(address -> held.contains(address.place())).forEach(address -> there.add(address.place()));
         } catch (IOException e) {
             LOG.atWarn()
                     .setCause(e)

@@ -333,15 +333,18 @@ final class InterfaceChooser {
             return known;
         }
 
-        /** The addresses on this machine without VIPs, which are single addresses and say nothing about subnets. */
+        /** The addresses that can choose an interface. A single one, such as a copy of a VIP on {@code lo}, is no subnet. */
         private List<BoundAddress> others() {
             List<BoundAddress> known = others;
             if (known == null) {
                 known = listed(
                         "the addresses",
-                        () -> addresses.list().stream()
-                                .filter(address -> !address.ours())
-                                .toList());
+                        () -> addresses.list(address -> !address.ours()
+                                && (address.hasSubnet()
+                                        || nodeDefault
+                                                .having()
+                                                .filter(address.ip()::equals)
+                                                .isPresent())));
                 others = known;
             }
             return known;

@@ -111,7 +111,7 @@ record DefinitionTrial(HolderParts parts, AddressKeeper keeper, Advertiser adver
      */
     private Optional<Objection> ofSubnets(VipDefinition present, VipDefinition next, List<Link> links)
             throws IOException {
-        List<BoundAddress> own = parts.addresses().list(address -> !address.ours());
+        List<BoundAddress> own = parts.addresses().list(address -> !address.ours() && address.hasSubnet());
         Set<InetAddress> before = inSubnet(present, keeper.interfacesFor(present), own);
         Set<InetAddress> after = inSubnet(next, links, own);
         List<InetAddress> former =

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,9 +97,11 @@ final class SubnetAnnouncer {
     OptionalLong tick() {
         if (outdated) {
             try {
-                List<BoundAddress> own = addresses.list().stream()
-                        .filter(address -> !address.ours())
-                        .toList();
+                Set<InetAddress> vips = wanted.values().stream()
+                        .flatMap(each -> each.held.ips().stream())
+                        .collect(Collectors.toSet());
+                List<BoundAddress> own = addresses.list(
+                        address -> !address.ours() && (address.hasSubnet() || vips.contains(address.ip())));
                 for (Wanted each : wanted.values()) {
                     update(each, own);
                 }

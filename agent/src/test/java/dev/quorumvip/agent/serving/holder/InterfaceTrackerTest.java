@@ -243,6 +243,19 @@ class InterfaceTrackerTest {
     }
 
     @Test
+    void aSingleCopyOfAnAddressOnAnotherInterfaceIsNoSubnetOfItsOwn() {
+        InetAddress routed = InetAddress.ofLiteral("198.51.100.10");
+        bench.addresses.addStrange(ETH1, routed, 32);
+        wanted = gateway(new InterfaceChoice.BySubnet());
+
+        assertThat(bench.keeper.interfacesFor(wanted).values())
+                .singleElement()
+                .satisfies(
+                        links -> assertThat(links).allMatch(link -> link.now().index() == ETH0));
+        assertThat(bench.keeper.separateSubnets().wasFound(routed)).isFalse();
+    }
+
+    @Test
     void releasesAVipOnceTheLogSaysThatAnAddressHasASubnetOfItsOwn() {
         wanted = gateway(new InterfaceChoice.BySubnet());
         look();
