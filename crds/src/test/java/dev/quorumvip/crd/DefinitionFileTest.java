@@ -45,7 +45,7 @@ class DefinitionFileTest {
 
         Set<String> others = new TreeSet<>(spec.keySet());
         others.removeAll(template.keySet());
-        assertThat(others).containsExactly("addresses", "egress", "paused", "ports");
+        assertThat(others).containsExactly("addressInterfaces", "addresses", "egress", "paused", "ports");
         assertThat(template).allSatisfy((name, schema) -> {
             JSONSchemaProps original = Objects.requireNonNull(spec.get(name));
             if (name.equals("healthChecks")) {

@@ -405,8 +405,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         return observed().vip(vip).flatMap(Vip::holder).flatMap(observed()::member);
     }
 
+    /** A copy in which this node still votes is outdated. */
     private ClusterState observed() {
-        return state.founded() ? state : newest;
+        return state.founded() || newest.isVoter(self) ? state : newest;
     }
 
     ControlQuery controlQuery(ObserverMonitor.Target target) {
