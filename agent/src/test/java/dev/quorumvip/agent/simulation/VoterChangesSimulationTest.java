@@ -229,7 +229,7 @@ class VoterChangesSimulationTest {
     }
 
     @ParameterizedTest(name = "all but one of {0}, {1} ms apart")
-    @CsvSource({"2, 0", "3, 0", "3, 1", "3, 200", "3, 700", "3, 15000", "5, 0", "5, 400", "5, 15000"})
+    @CsvSource({"2, 0", "3, 0", "3, 1", "3, 200", "3, 700", "3, 35000", "5, 0", "5, 400", "5, 35000"})
     void withDrainOnStopTheLastMachineServesWhenAllOthersHaveStopped(int machines, int apart) {
         for (int last = 0; last < machines; last++) {
             assertThat(servesAfterStops(machines, last, apart, INTACT))
