@@ -32,6 +32,13 @@ final class BugReport {
     private static final String UNIT_PROPERTIES =
             "LoadState,ActiveState,SubState,Result,NRestarts,ExecMainStatus,ActiveEnterTimestamp,MemoryCurrent,DropInPaths";
 
+    /**
+     * The name of an owned table ends in a space, so nft cannot list it by name. The first command fails if nft does, which the
+     * pipe would hide.
+     */
+    private static final String OWN_TABLES =
+            "nft list tables > /dev/null && nft list ruleset 2> /dev/null | sed -n '/^table [a-z0-9]* quorumvip/,/^}/p'";
+
     /** Runs a program of this machine. */
     @FunctionalInterface
     interface Tools {
@@ -119,18 +126,7 @@ final class BugReport {
             String routes = "ip " + family + " route show table all";
             add(routes, () -> fixed(output("sh", "-c", routes + " | head -n 2000")));
         }
-        add("nftables tables of quorum-vip", () -> {
-            StringBuilder text = new StringBuilder();
-            for (String table : output("nft", "list", "tables").lines().toList()) {
-                if (table.matches("table \\w+ quorumvip\\w*")) {
-                    // A table may be gone by now, which does not fail the section.
-                    text.append(tools.run(List.of(("nft list " + table).split(" ")))
-                                    .text())
-                            .append('\n');
-                }
-            }
-            return fixed(text.toString());
-        });
+        add("nftables tables of quorum-vip", () -> fixed(output("sh", "-c", OWN_TABLES)));
         dataDir.map(data -> data.toAbsolutePath().toString()).ifPresent(data -> {
             addTool("df", "-hT", data);
             addTool("ls", "-lR", data);

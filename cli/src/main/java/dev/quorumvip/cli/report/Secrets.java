@@ -27,6 +27,9 @@ final class Secrets {
     /** The user information and the query of a URL. */
     private static final Pattern IN_URL = Pattern.compile("(?<=://)[^/\\s@]++(?=@)|(?<=[\\w/]\\?)[^\\s\"']++");
 
+    /** The log of a unit that systemd-run has started quotes its command line. */
+    private static final Pattern TOKEN = Pattern.compile("qv[tw]1\\.\\S+");
+
     /** The longest first, because a value may contain another. */
     private final SortedSet<String> known =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
@@ -86,12 +89,12 @@ final class Secrets {
         };
     }
 
-    /** The text without the values that were hidden so far, the output of programs, and the credentials in URLs. */
+    /** The text without the values that were hidden so far, the output of programs, tokens, and the credentials in URLs. */
     String inText(String text) {
         String clean = Program.withoutOutput(text, HIDDEN);
         for (String secret : known) {
             clean = clean.replace(secret, HIDDEN);
         }
-        return IN_URL.matcher(clean).replaceAll(HIDDEN);
+        return IN_URL.matcher(TOKEN.matcher(clean).replaceAll(HIDDEN)).replaceAll(HIDDEN);
     }
 }

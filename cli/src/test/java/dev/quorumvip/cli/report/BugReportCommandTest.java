@@ -53,6 +53,7 @@ class BugReportCommandTest {
                 a hook failed reason="exit status 7: s3cr3t-output"
                 0.5.0 logs [/usr/bin/mysqladmin, -ps3cr3t-argument] and s3cr3t-header
                 GET http://user:s3cr3t@host/deleted?token=s3cr3t-former
+                Started quorumvip start --join 192.0.2.1 --token qvt1.1800000000.s3cr3t
                 s3cr3t-of-the-cluster s3cr3t-variable s3cr3t-hook s3cr3t-founding s3cr3t-process
                 """;
 
