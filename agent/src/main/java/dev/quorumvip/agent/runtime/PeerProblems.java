@@ -17,7 +17,7 @@ public final class PeerProblems {
     /** Anybody can cause a problem, from any number of addresses. The oldest is dropped. */
     private static final int PEERS_MAX = 8;
 
-    private record Problem(Diagnostic finding, long atNanos) {}
+    private record Problem(Diagnostic finding, long sinceNanos, long atNanos) {}
 
     private final LongSupplier nanos;
     private final SequencedMap<InetAddress, Problem> problems = new LinkedHashMap<>();
@@ -27,10 +27,21 @@ public final class PeerProblems {
     }
 
     public synchronized void report(InetAddress peer, Diagnostic finding) {
-        problems.putLast(peer, new Problem(finding, nanos.getAsLong()));
+        long now = nanos.getAsLong();
+        problems.putLast(peer, new Problem(finding, now - lasted(peer, now), now));
         if (problems.size() > PEERS_MAX) {
             problems.pollFirstEntry();
         }
+    }
+
+    /** For how long this peer has had problems without a break. */
+    public synchronized Duration duration(InetAddress peer) {
+        return Duration.ofNanos(lasted(peer, nanos.getAsLong()));
+    }
+
+    private long lasted(InetAddress peer, long now) {
+        Problem known = problems.get(peer);
+        return known == null || now - known.atNanos() >= KEPT.toNanos() ? 0 : now - known.sinceNanos();
     }
 
     public synchronized void resolved(InetAddress peer) {

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.Outage;
+import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.StateSize;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.reach.PeerStates;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects this node's findings. Must be used on the agent's loop. */
 final class OwnFindings {
@@ -42,12 +44,25 @@ final class OwnFindings {
         found.addAll(examined);
         lifecycle.cluster().ifPresent(cluster -> ofMember(cluster, found));
         parts.sourceNat().problem().map(MachineDiagnostic.NoEgress::new).ifPresent(found::add);
-        found.addAll(setup.portProblems().get());
+        setup.portProblems().get().stream().filter(this::concernsThisNode).forEach(found::add);
         ofConfiguration(found);
         return found.stream()
                 .map(Catalogue::describe)
                 .sorted(Comparator.comparing(Finding::severity).reversed())
                 .toList();
+    }
+
+    /** A machine that is refused, or is about to get the secret, is no fault of the cluster. It reports its own problem. */
+    private boolean concernsThisNode(Diagnostic problem) {
+        Optional<? extends MemberFacts> cluster = lifecycle.cluster();
+        if (cluster.isEmpty() || !(problem instanceof MachineDiagnostic.OtherSecret(var peer))) {
+            return true;
+        }
+        return Stream.concat(
+                        cluster.get().session().voters().members().values().stream(),
+                        cluster.get().holder().learnedState().members().values().stream()
+                                .map(Member::address))
+                .anyMatch(member -> member.ip().equals(peer));
     }
 
     private void ofMember(MemberFacts cluster, List<Diagnostic> to) {

@@ -13,7 +13,7 @@ public enum DropReason {
     /** The node id, the boot or the counter is out of range. */
     BAD_HEADER(Advice.NOT_AN_AGENT),
     /** It was sealed with another secret, or changed on the way. */
-    BAD_SEAL("the sender has another cluster secret: unless it is just joining, give it a token or the secret"),
+    BAD_SEAL("the sender has another cluster secret: give it a token or the secret"),
     /** The sender has restarted since it sent this. */
     OLD_BOOT("an old datagram arrived late, or the sender's data directory was restored from a backup"),
     /** It was received before, or is too old to tell. */

@@ -54,6 +54,9 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     /** The minimum interval between notices to senders with a different secret. */
     private static final Duration NOTICE_EACH = Duration.ofMillis(200);
 
+    /** A joining machine sends datagrams before it has the secret. Only a mismatch that lasts longer is logged. */
+    private static final Duration HAND_OUT_TAKES = Duration.ofSeconds(10);
+
     /** Everything that {@link #start} opened. */
     private record Open(DatagramChannel channel, Selector selector, Thread thread) {}
 
@@ -277,6 +280,12 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
             }
             case Dropped dropped -> {
                 counters.dropped(dropped.reason());
+                if (dropped.reason() == DropReason.BAD_SEAL) {
+                    otherSecret(from, datagram.length, receivedNanos);
+                    if (problems.duration(from.getAddress()).compareTo(HAND_OUT_TAKES) < 0) {
+                        return;
+                    }
+                }
                 // Limited before the line is built, and by reason alone: a flood from any senders must cost little.
                 dropLines
                         .admit("", dropped.reason().name(), "")
@@ -286,9 +295,6 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
                                 .addKeyValue("detail", dropped.detail())
                                 .addKeyValue("more", suppressed)
                                 .log("datagram dropped; {}", dropped.reason().advice()));
-                if (dropped.reason() == DropReason.BAD_SEAL) {
-                    otherSecret(from, datagram.length, receivedNanos);
-                }
             }
         }
     }
