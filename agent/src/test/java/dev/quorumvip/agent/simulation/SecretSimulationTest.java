@@ -91,6 +91,17 @@ class SecretSimulationTest {
     }
 
     @Test
+    void aSecretThatIsConfiguredDuringTheFoundingIsNotHandedOut() {
+        create(2, 0, 1);
+        admit(0);
+        cluster.secrets.given = true;
+        SimulatedNode node = cluster.node(machine(0)).orElseThrow();
+
+        assertThat(cluster.await(node.ask(() -> node.lifecycle().secret().answer(machine(1).node, machine(1).address))))
+                .contains(SecretAnswer.TOKEN_NEEDED);
+    }
+
+    @Test
     void theTimeOfAPowerCutCounts() {
         create(2, 0, 1);
         admit(0);

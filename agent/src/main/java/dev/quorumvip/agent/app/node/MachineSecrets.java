@@ -13,6 +13,7 @@ import dev.quorumvip.agent.raft.transport.HandOutServer;
 import dev.quorumvip.agent.raft.transport.JoinToken;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Threads;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +102,14 @@ record MachineSecrets(
 
     @Override
     public List<String> certificate() throws IOException {
-        if (config.tls().isEmpty()) {
+        return certificateForWitness(config);
+    }
+
+    /** Whoever has the secret can make a witness's token. So only a control plane, which has one key for all, gives its key away. */
+    static List<String> certificateForWitness(AgentConfig config) throws IOException {
+        boolean ofControlPlane = MemberLabels.isSet(config.labels(), MemberLabels.CONTROL_PLANE)
+                || MemberLabels.isWitness(config.labels());
+        if (config.tls().isEmpty() || !ofControlPlane) {
             return List.of();
         }
         TlsFiles files = config.tls().get();

@@ -97,6 +97,10 @@ public final class NodeSecret {
         if (desk == null || migration == null) {
             return CompletableFuture.completedFuture(SecretAnswer.NOT_YET);
         }
+        if (host.isGiven()) {
+            // It may have replaced the generated one during the founding.
+            return CompletableFuture.completedFuture(SecretAnswer.TOKEN_NEEDED);
+        }
         Optional<SecretAnswer> open = migration.answer(node, address);
         return open.isPresent() ? CompletableFuture.completedFuture(open.get()) : desk.answer(node, address);
     }

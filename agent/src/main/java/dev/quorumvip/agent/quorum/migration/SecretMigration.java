@@ -90,7 +90,7 @@ public final class SecretMigration {
 
     /** Answers a request for the secret; empty if the migration is over. Until then, other machines join without a secret. */
     public Optional<SecretAnswer> answer(NodeId node, ClusterAddress address) {
-        if (!host.isOpen() || host.isGiven()) {
+        if (!host.isOpen()) {
             return Optional.empty();
         }
         ClusterState state = newest.get();

@@ -31,7 +31,7 @@ public final class HandOutServer extends ByteToMessageDecoder {
         /** The newest secret. Tokens of a former one are not valid. */
         Optional<byte[]> secret();
 
-        /** The member's certificate, key and CAs as PEM; empty if it has none. */
+        /** The member's certificate, key and CAs as PEM; empty unless it belongs to a control plane. */
         List<String> certificate() throws IOException;
 
         InstantSource wallClock();

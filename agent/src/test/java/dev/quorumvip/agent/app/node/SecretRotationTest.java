@@ -70,6 +70,18 @@ class SecretRotationTest {
     }
 
     @Test
+    void aGeneratedSecretIsReplacedByAFileOneRestartAtATime() {
+        form(Optional.empty());
+        peers.forEach(peer -> peer.keyring.adopt(OLD));
+        for (Peer peer : peers) {
+            peer.start(Optional.of(NEW));
+            run(10);
+        }
+
+        assertAllHaveOnly(NEW);
+    }
+
+    @Test
     void nothingEndsWhileTheMembersAreUnknown() {
         form(Optional.of(OLD));
         quorum = false;

@@ -7,6 +7,9 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SecretAnswer;
 import dev.quorumvip.agent.raft.transport.JoinToken.Terms;
 import dev.quorumvip.agent.testkit.Ports;
+import dev.quorumvip.tls.TlsRole;
+import dev.quorumvip.tls.testing.TestCa;
+import dev.quorumvip.tls.testing.TestIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +64,22 @@ class HandOutTest implements HandOutServer.Source {
     void onlyTheTokenOfAWitnessBringsTheCertificate() {
         assertThat(ask(JoinToken.of(SECRET, new Terms(2_000, true))).certificate())
                 .isEqualTo(CERTIFICATE);
+    }
+
+    @Test
+    void aPortWithCertificatesHandsOutTheSecretToo() throws IOException {
+        server.close();
+        decision = SecretAnswer.GRANTED;
+        try (TestIdentity agent = TestIdentity.of(TestCa.named("the CA"), TlsRole.AGENT)) {
+            PortSecurity certified = PortSecurity.of(agent.identity());
+            certified.handOutFrom(this);
+            try (PeerServer other = new PeerServer(member.toSocketAddress(), certified, Map.of())) {
+                other.start();
+                assertThat(List.of(JoinToken.NONE, JoinToken.of(SECRET, TERMS)))
+                        .map(this::ask)
+                        .containsOnly(HandOut.Reply.granted(SECRET, List.of()));
+            }
+        }
     }
 
     @Test
