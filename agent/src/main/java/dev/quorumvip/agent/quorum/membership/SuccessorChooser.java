@@ -77,7 +77,10 @@ public final class SuccessorChooser {
                         && !peers.lacksLog(node, now))
                 .collect(Collectors.toSet());
         Set<NodeId> secondChoice = able.stream()
-                .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now) || losses.isLossy(node))
+                .filter(node -> isNew(state, node, now)
+                        || applies(avoidedUntil, node, now)
+                        || losses.isLossy(node)
+                        || peers.staysBehind(node, now))
                 .collect(Collectors.toSet());
         return new Successors(able, secondChoice);
     }

@@ -307,6 +307,14 @@ public final class NodeTable {
         return lags(node, LogLag.LASTING, now);
     }
 
+    /** Whether the node's log has been behind for a while, even if it makes progress or a slow disk explains that. */
+    public boolean staysBehind(NodeId node, long now) {
+        return find(node)
+                .flatMap(row -> valid(row, row.lag, now))
+                .filter(LogLag::staysBehind)
+                .isPresent();
+    }
+
     private boolean lags(NodeId node, Duration span, long now) {
         return find(node)
                 .flatMap(row -> valid(row, row.lag, now))

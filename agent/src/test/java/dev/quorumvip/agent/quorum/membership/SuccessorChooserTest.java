@@ -19,6 +19,7 @@ class SuccessorChooserTest {
     private static final NodeId VOTER = new NodeId(2);
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final long OWN_INDEX = 100;
+    private static final long END = Duration.ofSeconds(5).toNanos();
 
     @Test
     void aVoterWhoseLogIsStuckIsNoSuccessor() {
@@ -39,11 +40,29 @@ class SuccessorChooserTest {
                 .isTrue();
     }
 
+    @Test
+    void aVoterStaysBehindUntilItHasCaughtUpHoweverSlowItsDisk() {
+        assertThat(afterFiveSeconds(second -> 7, Duration.ofSeconds(1)).staysBehind(VOTER, END))
+                .isTrue();
+        assertThat(afterFiveSeconds(second -> 7 + second, Duration.ZERO).staysBehind(VOTER, END))
+                .isTrue();
+        assertThat(afterFiveSeconds(second -> second == 3 ? OWN_INDEX : 7, Duration.ZERO)
+                        .staysBehind(VOTER, END))
+                .isFalse();
+    }
+
     private static boolean isSuccessorAfterFiveSeconds(LongUnaryOperator indexAtSecond, Duration sync) {
+        return new SuccessorChooser(
+                        afterFiveSeconds(indexAtSecond, sync), new SessionAges(), new LinkLosses(any -> true), LEASE)
+                .at(ClusterState.unfounded(), END)
+                .able()
+                .contains(VOTER);
+    }
+
+    private static NodeTable afterFiveSeconds(LongUnaryOperator indexAtSecond, Duration sync) {
         NodeTable peers = new NodeTable(LEASE);
-        long now = 0;
         for (long second = 0; second <= 5; second++) {
-            now = Duration.ofSeconds(second).toNanos();
+            long now = Duration.ofSeconds(second).toNanos();
             peers.heard(
                     new Message.Renew(
                             new UUID(1, 1),
@@ -59,9 +78,6 @@ class SuccessorChooserTest {
                     now);
             peers.acknowledged(VOTER, indexAtSecond.applyAsLong(second), OWN_INDEX, sync, now);
         }
-        return new SuccessorChooser(peers, new SessionAges(), new LinkLosses(any -> true), LEASE)
-                .at(ClusterState.unfounded(), now)
-                .able()
-                .contains(VOTER);
+        return peers;
     }
 }
