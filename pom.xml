@@ -61,8 +61,8 @@
     <fabric8.version>7.5.2</fabric8.version>
     <palantir.version>2.103.0</palantir.version>
     <!-- Jars that the libraries ask for, and that are left out of the programs: metrics are served as text only, Kotlin's
-         common library has no classes, and the operator uses none of these API groups. -->
-    <unused.jars>prometheus-metrics-exposition-formats,kotlin-stdlib-common,kubernetes-model-flowcontrol,kubernetes-model-gatewayapi,kubernetes-model-node,kubernetes-model-rbac,kubernetes-model-resource,kubernetes-model-scheduling,kubernetes-model-storageclass</unused.jars>
+         common library has no classes, JavaPoet serves an annotation processor, and the operator uses none of these API groups. -->
+    <unused.jars>prometheus-metrics-exposition-formats,kotlin-stdlib-common,javapoet,kubernetes-model-flowcontrol,kubernetes-model-gatewayapi,kubernetes-model-metrics,kubernetes-model-node,kubernetes-model-rbac,kubernetes-model-resource,kubernetes-model-scheduling,kubernetes-model-storageclass</unused.jars>
     <lint>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</lint>
     <!-- The checks that are off are matters of taste, or need Error Prone's own annotations. -->
     <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:CanonicalDuration:OFF -Xep:StringConcatToTextBlock:OFF -Xep:BadImport:OFF -Xep:AnnotateFormatMethod:OFF</checks>

@@ -58,6 +58,8 @@ link_runtime() {
     "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
         --no-man-pages --compress zip-6 --output "$target"
     rm -rf "$target/legal" "$target"/bin/{keytool,jwebserver,rmiregistry}
+    # These serve development tools, the JDK's default class archive, and the C2 compiler's sorting of large arrays.
+    rm -f "$target"/lib/{jrt-fs.jar,classlist,libsimdsort.so}
 }
 
 # require_arch ARCH: fails if the architecture is not supported.
