@@ -124,8 +124,10 @@ spec:
             # The operator says who founds the cluster and who joins it.
             - name: QUORUMVIP_AWAIT_FOUNDING
               value: "true"
+            {{- with .Values.agent.downgradeWindow }}
             - name: QUORUMVIP_DOWNGRADE_WINDOW
-              value: {{ .Values.agent.downgradeWindow | quote }}
+              value: {{ . | quote }}
+            {{- end }}
             - name: QUORUMVIP_MAX_VOTERS
               value: {{ .Values.agent.maxVoters | quote }}
             {{- if .Values.agent.drainOnStop }}

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * What a Service requests with our annotations, and with those of MetalLB and kube-vip. Their annotations for addresses and
- * pools apply only until the Service has a VirtualIP, because it may have had our address for long, with one left over.
+ * pools apply only until the Service has our address, because it may have had that for long, with one left over.
  */
 public record ServiceAnnotations(Map<String, String> all) {
     /** The requested addresses, separated by commas. */
@@ -38,7 +38,7 @@ public record ServiceAnnotations(Map<String, String> all) {
      * The requested addresses, which may be invalid.
      *
      * @param loadBalancerIp that field of the Service's spec; may be empty
-     * @param served whether the Service has a VirtualIP
+     * @param served whether the Service has our address
      */
     public List<String> addresses(String loadBalancerIp, List<Family> families, boolean served) {
         if (all.containsKey(ADDRESSES)) {
@@ -61,7 +61,7 @@ public record ServiceAnnotations(Map<String, String> all) {
                 .toList();
     }
 
-    /** @param served whether the Service has a VirtualIP */
+    /** @param served whether the Service has our address */
     public Optional<String> pool(boolean served) {
         return first(served ? List.of(POOL) : POOL_ANYWHERE).map(String::strip);
     }

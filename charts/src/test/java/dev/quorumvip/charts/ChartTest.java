@@ -248,6 +248,12 @@ class ChartTest {
                     assertThat(rendered.all(DaemonSet.class)).hasSize(1);
                     assertThat(rendered.all(Deployment.class)).hasSize(1);
                     assertThat(rendered.yaml()).doesNotContain("<no value>", "<nil>", "%!");
+                    PodSpec agent = rendered.only(DaemonSet.class)
+                            .getSpec()
+                            .getTemplate()
+                            .getSpec();
+                    assertThat(agent.getContainers().getFirst().getEnv())
+                            .noneMatch(variable -> variable.getValue() == null && variable.getValueFrom() == null);
                 });
     }
 

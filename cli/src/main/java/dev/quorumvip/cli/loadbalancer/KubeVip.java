@@ -80,18 +80,24 @@ final class KubeVip {
         Stream.of("interface-" + scope, "interface-" + GLOBAL)
                 .filter(data::containsKey)
                 .findFirst()
-                .ifPresent(key -> pool.template.put("interface", data.get(key)));
+                .ifPresent(key -> pool.template.putAll(onInterface(data.getOrDefault(key, ""))));
         pools.add(pool);
+    }
+
+    /** For kube-vip, "auto" is the interface in the address's subnet. */
+    private static Map<String, Object> onInterface(String name) {
+        return name.equals("auto") ? Map.of("interfaceBySubnet", true) : Map.of("interface", name);
     }
 
     private void noteAnnotations(Service service) {
         service.annotations().all().forEach((name, value) -> {
             if (name.equals("kube-vip.io/serviceInterface")) {
+                Map<String, Object> wanted = onInterface(value);
                 if (pools.stream()
                         .filter(pool -> service.shown().stream().anyMatch(pool.pool()::contains))
-                        .noneMatch(pool -> value.equals(pool.template.get("interface")))) {
-                    notes.add(
-                            "Service " + service + ": " + name + ": set template.interface in the pool of its address");
+                        .noneMatch(pool -> pool.template.entrySet().containsAll(wanted.entrySet()))) {
+                    notes.add("Service " + service + ": " + name + ": set template." + String.join("", wanted.keySet())
+                            + " in the pool of its address");
                 }
             } else if (name.equals("kube-vip.io/egress")) {
                 notes.add("Service " + service + ": " + name + ": set the label quorumvip.io/egress=true instead");

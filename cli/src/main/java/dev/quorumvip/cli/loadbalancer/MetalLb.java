@@ -131,6 +131,9 @@ final class MetalLb {
                 notes.add(original
                         + ": interfaces: each address is announced on one interface, the one that is in its subnet");
             }
+        } else {
+            notes.add(original + ": its addresses are announced only on the nodes' default interface. If they belong"
+                    + " to another interface's subnet, set template.interfaceBySubnet");
         }
         if (layer2.stream().noneMatch(each -> each.spec().path("nodeSelectors").isEmpty())) {
             LabelSelector.union(layer2.stream()

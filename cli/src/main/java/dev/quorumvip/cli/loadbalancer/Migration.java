@@ -134,6 +134,13 @@ final class Migration {
                 .findFirst();
         if (unusable.isPresent()) {
             return Optional.of(unusable.get() + ": give the Service another one");
+        } else if (service.resource().spec().has("ipFamilies")
+                && !request.families().contains(ip.family())) {
+            return Optional.of(
+                    "its ipFamilies do not include " + ip.family() + ": make it dual-stack, or stop requesting " + ip);
+        } else if (service.resource().spec().path("ipFamilyPolicy").asText().equals("RequireDualStack")
+                && service.shown().size() < request.families().size()) {
+            return Optional.of("it requires two IP families, but shows one: set ipFamilyPolicy to PreferDualStack");
         } else if (other.isPresent()) {
             return Optional.of("it requests " + other.get() + ": set the annotation " + ServiceAnnotations.ADDRESSES
                     + " to " + ip);

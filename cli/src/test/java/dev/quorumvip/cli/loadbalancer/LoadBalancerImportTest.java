@@ -156,6 +156,7 @@ class LoadBalancerImportTest {
             L2Advertisement  | nodeSelectors: [{matchLabels: {h: a}}, {matchLabels: {r: b}}] |                           | every node may announce
             L2Advertisement  | interfaces: [eth0, eth1]                                      | {interfaceBySubnet: true} | interfaces:
             L2Advertisement  | ipAddressPoolSelectors: [{matchLabels: {zone: b}}]            |                           | no listed advertisement
+            L2Advertisement  | ipAddressPools: [lan]                                         |                           | only on the nodes' default interface
             BGPAdvertisement | ipAddressPools: [lan]                                         | {advertise: Route}        | advertised only by BGP
             """)
     void convertsAdvertisements(String kind, String spec, String template, String note) throws IOException {
@@ -190,6 +191,8 @@ class LoadBalancerImportTest {
             192.0.2.242 | kube-vip.io/loadbalancerIPs: 0.0.0.0    |                              | quorumvip.io/addresses to 192.0.2.242
             192.0.2.242 | metallb.io/address-pool: other          |                              | it requests the pool other
             192.0.2.242 | metallb.io/loadBalancerIPs: nonsense    |                              | it requests nonsense
+            192.0.2.242 |                                         | ipFamilies: [IPv6]           | do not include IPv4
+            192.0.2.242 |                                         | ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv4, IPv6] | requires two IP families
             169.254.1.1 |                                         |                              | is not a valid host address
             192.0.2.11  |                                         |                              | is the address of a node
             192.0.2.241 | metallb.io/allow-shared-ip: key         |                              | with a/old: give both the same annotation
@@ -314,6 +317,19 @@ class LoadBalancerImportTest {
         assertThat(run.code()).isEqualTo(code);
         assertThat(run.err()).contains(message);
         assertThat(run.out()).isEmpty();
+    }
+
+    @Test
+    void kubeVipsAutomaticInterfaceIsChosenBySubnet() throws IOException {
+        Execution run = run(
+                "kube-vip",
+                "{kind: ConfigMap, metadata: {name: kubevip}, data: {cidr-global: 192.0.2.0/28, interface-global: auto}}\n"
+                        + service("a", "web", "192.0.2.1", "kube-vip.io/serviceInterface: auto", ""));
+
+        assertThat(specs(run).values())
+                .extracting(spec -> spec.path("template").toString())
+                .containsExactly("{\"interfaceBySubnet\":true}");
+        assertThat(run.err()).doesNotContain("serviceInterface");
     }
 
     @Test

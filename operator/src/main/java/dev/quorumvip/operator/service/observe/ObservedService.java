@@ -109,4 +109,9 @@ public record ObservedService(
     public boolean isNeighborOf(ObservedService other) {
         return key.namespace().equals(other.key.namespace());
     }
+
+    /** Whether the two have an IP family in common. */
+    public boolean hasFamilyOf(ObservedService other) {
+        return request.families().stream().anyMatch(other.request().families()::contains);
+    }
 }

@@ -57,14 +57,15 @@ public final class ResourceReader {
         List<String> ingress = ingress(service);
         ServiceAnnotations annotations = new ServiceAnnotations(metadata.getAnnotations());
         List<Family> families = Family.ofService(spec.getIpFamilies());
+        boolean hasAddress = served && (!ingress.isEmpty() || annotations.all().containsKey(MetadataKeys.ASSIGNED));
         AllocationRequest request = new AllocationRequest(
                 key.vip(),
                 namespace,
                 metadata.getLabels(),
                 families,
                 !"PreferDualStack".equals(spec.getIpFamilyPolicy()),
-                annotations.addresses(Objects.requireNonNullElse(spec.getLoadBalancerIP(), ""), families, served),
-                annotations.pool(served),
+                annotations.addresses(Objects.requireNonNullElse(spec.getLoadBalancerIP(), ""), families, hasAddress),
+                annotations.pool(hasAddress),
                 Address.allValid(ingress),
                 Address.allValid(annotations.list(MetadataKeys.ASSIGNED)),
                 made(service));

@@ -210,8 +210,10 @@ final class ServiceGroups {
         return byAddress(service)
                 .or(() -> sharedName(service)
                         .map(byKey::get)
+                        .filter(group -> group.members().stream().allMatch(service::hasFamilyOf))
                         .filter(group -> service.wishes().isEmpty()
                                 || (service.annotations().containsKey(MetadataKeys.SHARING_KEY)
+                                        && !service.former().containsAll(service.wishes())
                                         && mayRenumber(service, group))))
                 .orElseGet(() -> found(service));
     }

@@ -39,6 +39,7 @@ public final class SharingNotices {
         if (service.owner().equals(first.owner())
                 || first.ingress().isEmpty()
                 || service.ingress().isEmpty()
+                || !service.hasFamilyOf(first)
                 || !service.wishes().isEmpty()) {
             return Optional.empty();
         }

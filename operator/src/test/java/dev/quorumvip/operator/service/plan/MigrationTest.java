@@ -59,6 +59,15 @@ class MigrationTest extends ServiceScenario {
         assertThat(settle()).containsExactly("192.0.2.7,2001:db8::7");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"metallb.io/loadBalancerIPs", "kube-vip.io/loadbalancerIPs"})
+    void aRequestForAnAddressThatAnotherMachineHasIsNotDropped(String annotation) {
+        pool("lan", "addresses: [192.0.2.0/24]");
+        service("a/s1", 80, annotation + ": 192.0.2.3");
+
+        assertThat(settle()).containsExactly("");
+    }
+
     @Test
     void aServiceKeepsItsAddressWhileItsPoolIsMissing() {
         service("a/s1", 80, "metallb.io/address-pool: old", "192.0.2.1");

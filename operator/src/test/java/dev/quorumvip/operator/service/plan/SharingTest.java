@@ -100,6 +100,27 @@ class SharingTest extends ServiceScenario {
     }
 
     @Test
+    void aKeyDoesNotJoinServicesOfDifferentFamilies() {
+        pool("six", "addresses: ['2001:db8::/120']");
+        service("a/s1", 53, KEY);
+        settle();
+        service("a/s2", 80, KEY + ", quorumvip.io/addresses: '2001:db8::5'")
+                .getSpec()
+                .setIpFamilies(List.of("IPv6"));
+        service("a/s3", 443, KEY).getSpec().setIpFamilies(List.of("IPv6"));
+
+        assertThat(settle()).startsWith(FIRST, "2001:db8::5").last().asString().startsWith("2001:db8::");
+    }
+
+    @Test
+    void aRequestForTheAddressThatAServiceShowsRenumbersNoOther() {
+        service("a/s1", 53, KEY, "192.0.2.7");
+        service("a/s2", 80, KEY + ", quorumvip.io/addresses: 192.0.2.8", "192.0.2.8");
+
+        assertThat(settle()).containsExactly("192.0.2.7", "192.0.2.8");
+    }
+
+    @Test
     void servicesWithOneKeyKeepTheirDifferentAddresses() {
         service("a/s1", 53, METALLB, "192.0.2.7");
         service("a/s2", 53, METALLB, "192.0.2.8");
