@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -148,7 +149,10 @@ class FullDiskIT extends DiskFixture {
         File reserve = filler.resolveSibling("reserve").toFile();
         do {
             fill(filler);
-        } while (reserve.delete());
+        } while (Stream.of(Objects.requireNonNull(reserve.listFiles()))
+                        .filter(File::delete)
+                        .count()
+                > 0);
     }
 
     private static void fill(Path file) {

@@ -246,7 +246,16 @@ public final class DataDirectory implements AutoCloseable {
             if (!free) {
                 DiskRoom.require(path);
             }
-            WholeFile.replace(path.resolve(REHEARSAL), new byte[] {'\n'});
+            try {
+                WholeFile.replace(path.resolve(REHEARSAL), new byte[] {'\n'});
+            } catch (IOException e) {
+                // A disk with free blocks may have no free inode.
+                if (!reserve().isFull(e) || !reserve().coversFailover()) {
+                    throw e;
+                }
+                reserve().rehearse();
+                return true;
+            }
             return !reserve().isWhole();
         } catch (IOException e) {
             throw StorageException.of(path, e);

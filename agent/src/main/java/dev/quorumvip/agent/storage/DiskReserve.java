@@ -1,19 +1,17 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A file in the data directory that sets space aside, so that failovers and restarts work on a full disk. A write that finds no
- * space gets one piece at a time, because whatever has filled the disk may take the rest of what is released.
+ * Files in the data directory that set blocks and inodes aside, so that failovers and restarts work on a full disk. A write that
+ * finds no space gets one piece at a time, because whatever has filled the disk may take the rest of what is released.
  *
- * <p>The file's size is the only state, so any number of instances may exist.
+ * <p>The files are the only state, so any number of instances may exist.
  */
 public final class DiskReserve {
     static final String FILE_NAME = "reserve";
@@ -22,14 +20,15 @@ public final class DiskReserve {
     static final int BYTES = 4 * 1024 * 1024;
 
     private static final int PIECE = 64 * 1024;
+    private static final int PIECES = BYTES / PIECE;
 
-    /** Orders the changes of the file's size. */
+    /** Orders the changes of the pieces. */
     private static final Object RESIZING = new Object();
 
-    private final Path file;
+    private final Path directory;
 
-    private DiskReserve(Path file) {
-        this.file = file;
+    private DiskReserve(Path directory) {
+        this.directory = directory;
     }
 
     /** @param entry a file or directory that is directly in the data directory */
@@ -44,30 +43,38 @@ public final class DiskReserve {
                 write.run();
                 return;
             } catch (IOException e) {
-                if (!WriteObstacle.of(file, e).equals(Optional.of(WriteObstacle.FULL)) || !release()) {
+                if (!isFull(e) || !release()) {
                     throw e;
                 }
             }
         }
     }
 
+    boolean isFull(IOException failure) {
+        return WriteObstacle.of(directory, failure).equals(Optional.of(WriteObstacle.FULL));
+    }
+
     private boolean release() throws IOException {
         synchronized (RESIZING) {
-            long size = size();
-            if (size > 0) {
-                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                    channel.truncate(Math.max(0, size - PIECE));
+            for (int number = PIECES - 1; number >= 0; number--) {
+                if (Files.deleteIfExists(piece(number))) {
+                    return true;
                 }
             }
-            return size > 0;
+            return false;
         }
     }
 
-    /** Grows the file as far as there is space. It leaves the room that a write of the Raft log may be about to use. */
+    /** Adds pieces as far as there is space. It leaves the room and the inode that the Raft log may be about to use. */
     void refill() {
         try {
-            while (!isWhole() && file.resolveSibling("").toFile().getUsableSpace() >= 2L * DiskRoom.BYTES) {
-                appendPiece();
+            while (!isWhole() && directory.resolveSibling("").toFile().getUsableSpace() >= 2L * DiskRoom.BYTES) {
+                Path leftFree = Files.write(Files.createDirectories(directory).resolve("left-free"), new byte[0]);
+                try {
+                    addPiece();
+                } finally {
+                    Files.deleteIfExists(leftFree);
+                }
             }
         } catch (IOException e) {
             // The rehearsal that follows reports the state of the disk, and the next one tries again.
@@ -75,12 +82,12 @@ public final class DiskReserve {
     }
 
     boolean isWhole() {
-        return size() >= BYTES;
+        return wholePieces() == PIECES;
     }
 
     /** Whether enough is left for a failover. */
     boolean coversFailover() {
-        return size() >= 2L * DiskRoom.BYTES;
+        return wholePieces() * PIECE >= 2 * DiskRoom.BYTES;
     }
 
     /**
@@ -88,23 +95,35 @@ public final class DiskReserve {
      * the blocks that ext4 reserves for it, that needs CAP_SYS_RESOURCE.
      */
     void rehearse() throws IOException {
+        FileChannel written;
         synchronized (RESIZING) {
             release();
-            appendPiece();
+            written = FileChannel.open(addPiece());
         }
-        WholeFile.sync(file);
+        try (written) {
+            written.force(true);
+        }
     }
 
-    private void appendPiece() throws IOException {
+    /** Also replaces a piece that a full disk or a crash has cut short. */
+    private Path addPiece() throws IOException {
         // Random bytes, because a file system may compress.
-        byte[] piece = new byte[PIECE];
-        new SplittableRandom().nextBytes(piece);
+        byte[] content = new byte[PIECE];
+        new SplittableRandom().nextBytes(content);
         synchronized (RESIZING) {
-            Files.write(file, piece, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return Files.write(piece(Math.min(wholePieces(), PIECES - 1)), content);
         }
     }
 
-    private long size() {
-        return file.toFile().length();
+    private int wholePieces() {
+        int count = 0;
+        while (count < PIECES && piece(count).toFile().length() == PIECE) {
+            count++;
+        }
+        return count;
+    }
+
+    private Path piece(int number) {
+        return directory.resolve(String.valueOf(number));
     }
 }

@@ -18,9 +18,14 @@ public final class DiskRoom {
 
     /** Fails unless that much can be written now. */
     public static void require(Path directory) throws IOException {
+        require(directory, 0);
+    }
+
+    /** @param more bytes that are needed in addition */
+    public static void require(Path directory, int more) throws IOException {
         Path probe = directory.resolve("write-test");
         try {
-            Files.write(probe, new byte[BYTES]);
+            Files.write(probe, new byte[BYTES + more]);
         } finally {
             Files.deleteIfExists(probe);
         }

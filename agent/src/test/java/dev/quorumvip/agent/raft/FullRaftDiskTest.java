@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.raft.workaround.SnapshotReceiver;
 import dev.quorumvip.agent.storage.TinyFileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -108,7 +110,7 @@ class FullRaftDiskTest {
     void aPeerRestartsAndCommitsWithSpaceFromTheReserve() throws Exception {
         try (TinyFileSystem disk = TinyFileSystem.mount(directory, "8m")) {
             Path raft = directory.resolve("raft");
-            Files.write(directory.resolve("reserve"), new byte[4 << 20]);
+            TinyFileSystem.setAside(directory);
             TestPeer peer = TestPeer.founder(1, raft);
             try (peer) {
                 peer.foundCluster();
@@ -118,6 +120,38 @@ class FullRaftDiskTest {
                 disk.fill();
                 assertThat(back.propose(vip())).containsExactly(new Outcome.Accepted());
             }
+        }
+    }
+
+    @Test
+    void aPeerRestartsAndCommitsWithInodesFromTheReserve() throws Exception {
+        try (TinyFileSystem disk = TinyFileSystem.mount(directory, "16m,nr_inodes=200")) {
+            Path raft = directory.resolve("raft");
+            TinyFileSystem.setAside(directory);
+            TestPeer peer = TestPeer.founder(1, raft);
+            try (peer) {
+                peer.foundCluster();
+            }
+            disk.useUpInodes();
+            try (TestPeer back = TestPeer.elect(TestPeer.again(peer, raft))) {
+                assertThat(back.propose(vip())).containsExactly(new Outcome.Accepted());
+            }
+        }
+    }
+
+    @Test
+    void aSnapshotArrivesWithSpaceFromTheReserve() throws Exception {
+        try (TinyFileSystem disk = TinyFileSystem.mount(directory, "8m");
+                TestPeer peer = TestPeer.joiner(1, directory.resolve("raft"))) {
+            TinyFileSystem.setAside(directory);
+            LeaderRequests leader = new LeaderRequests(peer);
+            RaftServer server = peer.consensus.localPeer().server();
+            server.appendEntries(leader.founding());
+            disk.fill();
+
+            var reply = new SnapshotReceiver(server).install(leader.snapshot(1, at(1, 5), leader.group(1, 0)));
+
+            assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ class DiskReserveTest {
     private DataDirectory directory;
 
     DiskReserveTest(@TempDir Path mountPoint) throws IOException {
-        disk = TinyFileSystem.mount(mountPoint, "8m");
+        disk = TinyFileSystem.mount(mountPoint, "8m,nr_inodes=200");
         path = mountPoint.resolve("data");
         directory = open();
         directory.reserve().refill();
@@ -54,7 +55,22 @@ class DiskReserveTest {
             disk.fill();
             assertThat(directory.rehearse()).isTrue();
         }
-        assertThat(path.resolve(DiskReserve.FILE_NAME)).hasSize(DiskReserve.BYTES);
+        assertThat(directory.reserve().isWhole()).isTrue();
+    }
+
+    @Test
+    void aDiskWithoutFreeInodesIsFullToo() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            disk.useUpInodes();
+            directory.reserve().refill();
+            assertThat(directory.rehearse()).isTrue();
+        }
+        assertThat(directory.reserve().isWhole()).isTrue();
+
+        directory.close();
+        directory = open();
+        disk.useUpInodes();
+        assertThat(directory.sessionSequence().next()).isPositive();
     }
 
     @Test
@@ -72,7 +88,7 @@ class DiskReserveTest {
 
     @Test
     void withoutAReserveTheDiskIsFull() throws IOException {
-        Files.delete(path.resolve(DiskReserve.FILE_NAME));
+        WholeFile.deleteTree(path.resolve(DiskReserve.FILE_NAME));
         disk.fill();
         assertThatThrownBy(directory::rehearse).hasMessageContaining("full");
         assertThatThrownBy(directory.sessionSequence()::next).hasMessageContaining("full");

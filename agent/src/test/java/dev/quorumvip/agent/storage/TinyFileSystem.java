@@ -51,6 +51,22 @@ public final class TinyFileSystem implements AutoCloseable {
         }
     }
 
+    /** Takes every free inode. Mount it with a size such as {@code 8m,nr_inodes=200}. */
+    public void useUpInodes() {
+        try {
+            while (true) {
+                Files.createTempFile(directory, "empty", "");
+            }
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("No space left");
+        }
+    }
+
+    /** Creates the reserve of a data directory. */
+    public static void setAside(Path dataDirectory) {
+        DiskReserve.beside(dataDirectory.resolve("raft")).refill();
+    }
+
     public void makeRoom() throws IOException {
         Files.delete(filler());
     }

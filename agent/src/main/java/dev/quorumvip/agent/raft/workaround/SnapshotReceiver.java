@@ -1,7 +1,10 @@
 package dev.quorumvip.agent.raft.workaround;
 
+import dev.quorumvip.agent.storage.DiskReserve;
+import dev.quorumvip.agent.storage.DiskRoom;
 import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -47,10 +50,13 @@ public final class SnapshotReceiver {
         if (log.contains(last)) {
             throw new IOException("the peer is still writing entry " + last.getIndex() + "; its disk may be slow");
         }
+        Path group = peer.getRaftStorage().getStorageDir().getRoot().toPath();
+        Path raftDirectory = group.resolveSibling("").resolveSibling("");
+        DiskReserve.beside(raftDirectory).cover(() -> DiskRoom.require(raftDirectory, piece.getSerializedSize()));
         // These entries conflict with a committed one. Ratis deletes those before them when it has the snapshot.
         IOUtils.getFromFuture(log.truncate(last.getIndex()), () -> "truncating the Raft log");
         InstallSnapshotReplyProto reply = raft.installSnapshot(piece);
-        WholeFile.sync(peer.getRaftStorage().getStorageDir().getRoot().toPath());
+        WholeFile.sync(group);
         return reply;
     }
 
