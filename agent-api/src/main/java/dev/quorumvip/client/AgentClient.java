@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may use it. It keeps connections open for the next call until {@link #close}.
  */
 public final class AgentClient implements AutoCloseable {
+    private static final BodyHandler<byte[]> WHOLE_BODY = BodyHandlers.limiting(BodyHandlers.ofByteArray(), 256 << 20);
+
     private static final byte[] NOTHING = {};
 
     /** The agent is asked to give up this much earlier than the client, so that its reason arrives in time. */
@@ -182,7 +184,7 @@ public final class AgentClient implements AutoCloseable {
         // A refusal is waited for as a whole, a stream only until it begins.
         BodyHandler<InputStream> body = info -> info.statusCode() / 100 == 2
                 ? BodySubscribers.ofInputStream()
-                : BodySubscribers.mapping(BodySubscribers.ofByteArray(), ByteArrayInputStream::new);
+                : BodySubscribers.mapping(WHOLE_BODY.apply(info), ByteArrayInputStream::new);
         HttpResponse<InputStream> response = answer(request.GET(), body);
         try {
             if (response.statusCode() / 100 != 2) {
@@ -262,7 +264,7 @@ public final class AgentClient implements AutoCloseable {
         if (body.length > 0) {
             request.header("Content-Type", "application/json");
         }
-        HttpResponse<byte[]> response = answer(request, BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> response = answer(request, WHOLE_BODY);
         if (response.statusCode() / 100 != 2) {
             throw refusal(response, response.body());
         }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** Reads a file that a user has named. The path may be that of a log or a device by mistake, so the size is limited. */
 public final class SmallFile {
-    /** Enough for thousands of definitions, and SnakeYAML's own limit. */
+    /** Enough for any configuration. */
     public static final int MOST_BYTES = 3 << 20;
 
     private SmallFile() {}
@@ -20,9 +20,13 @@ public final class SmallFile {
 
     /** @throws IOException also if there are more than {@link #MOST_BYTES} */
     public static byte[] read(InputStream in) throws IOException {
-        byte[] content = in.readNBytes(MOST_BYTES + 1);
-        if (content.length > MOST_BYTES) {
-            throw new IOException("it is larger than " + (MOST_BYTES >> 20) + " MiB. Check that the path is correct");
+        return read(in, MOST_BYTES);
+    }
+
+    public static byte[] read(InputStream in, int mostBytes) throws IOException {
+        byte[] content = in.readNBytes(mostBytes + 1);
+        if (content.length > mostBytes) {
+            throw new IOException("it is larger than " + (mostBytes >> 20) + " MiB. Check that the path is correct");
         }
         return content;
     }

@@ -14,18 +14,27 @@ public interface Waiter {
     Duration PATIENCE = Duration.ofSeconds(2);
 
     /** Blocks the calling thread. */
-    Waiter BLOCKING = new Waiter() {
-        @Override
-        public <T> T get(CompletableFuture<T> answer, Duration limit)
-                throws InterruptedException, ExecutionException, TimeoutException {
-            return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-        }
+    Waiter BLOCKING = blocking(() -> Duration.ZERO);
 
-        @Override
-        public void pause(Duration span) {
-            LockSupport.parkNanos(span.toNanos());
-        }
-    };
+    static Waiter blocking(Supplier<Duration> extraTime) {
+        return new Waiter() {
+            @Override
+            public <T> T get(CompletableFuture<T> answer, Duration limit)
+                    throws InterruptedException, ExecutionException, TimeoutException {
+                return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            }
+
+            @Override
+            public void pause(Duration span) {
+                LockSupport.parkNanos(span.toNanos());
+            }
+
+            @Override
+            public Duration extraTime() {
+                return extraTime.get();
+            }
+        };
+    }
 
     <T> T get(CompletableFuture<T> answer, Duration limit)
             throws InterruptedException, ExecutionException, TimeoutException;
@@ -33,10 +42,15 @@ public interface Waiter {
     /** Sleeps for {@code span}, but may return early. */
     void pause(Duration span);
 
-    /** Returns the answer, or {@code otherwise} if it fails or takes longer than {@link #PATIENCE}. */
+    /** How much longer than usual the client of the request on this thread waits. */
+    default Duration extraTime() {
+        return Duration.ZERO;
+    }
+
+    /** Returns the answer, or {@code otherwise} if it fails or takes longer than {@link #PATIENCE} and {@link #extraTime}. */
     default <T> T orElse(CompletableFuture<T> answer, Supplier<T> otherwise) {
         try {
-            return get(answer, PATIENCE);
+            return get(answer, PATIENCE.plus(extraTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return otherwise.get();

@@ -11,6 +11,7 @@ import dev.quorumvip.api.Json;
 import dev.quorumvip.cli.connection.ApiPaths;
 import dev.quorumvip.cli.doctor.Check;
 import dev.quorumvip.cli.doctor.LocalAgent;
+import dev.quorumvip.cli.text.Secrets;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.tls.TlsFilesException;

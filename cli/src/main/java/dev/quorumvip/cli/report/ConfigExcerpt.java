@@ -9,6 +9,7 @@ import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.runtime.files.YamlValue;
+import dev.quorumvip.cli.text.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

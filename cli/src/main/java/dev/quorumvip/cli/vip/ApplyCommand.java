@@ -12,7 +12,6 @@ import dev.quorumvip.cli.command.OutputOption;
 import dev.quorumvip.cli.command.PrintingCommand;
 import dev.quorumvip.cli.connection.ConnectionOptions;
 import dev.quorumvip.cli.connection.FailureText;
-import dev.quorumvip.cli.text.TextTable;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.VipClient;
@@ -60,10 +59,8 @@ public final class ApplyCommand extends PrintingCommand {
     @Option(names = "--validate", description = "Only check the files. This needs no cluster.")
     private boolean validate;
 
-    @Option(
-            names = "--force",
-            description = "Apply the changes even if they leave no node that can hold a virtual IP that is served now.")
-    private boolean force;
+    @Mixin
+    private OutageGuard guard = new OutageGuard();
 
     @Mixin
     private OutputOption output = new OutputOption();
@@ -126,12 +123,7 @@ public final class ApplyCommand extends PrintingCommand {
         }
         List<Accepted> checked = check(client, plan);
         List<String> outages = all(checked, Accepted::outages);
-        if (!force && !outages.isEmpty()) {
-            throw new CommandFailedException(
-                    (partly ? "some changes may have been applied" : "nothing was changed") + "\n  "
-                            + outages.stream().map(TextTable::clean).collect(Collectors.joining("\n  "))
-                            + "\nCorrect the files, or add --force");
-        }
+        guard.refuse(outages, partly, "Correct the files");
         List<String> warnings = new ArrayList<>(outages);
         warnings.addAll(all(dryRun ? checked : commit(client, plan), Accepted::warnings));
         return ApplyReport.of(dryRun, results, warnings);
@@ -151,13 +143,7 @@ public final class ApplyCommand extends PrintingCommand {
                 answers.add(new VipClient(client).apply(request));
             }
         } catch (AgentCallException e) {
-            if (e.unreachable() || e.hasReason(ProblemReason.TIMEOUT)) {
-                // The usual message says that the change may take effect, which a dry run cannot.
-                throw new CommandFailedException(
-                        (partly ? "some changes may have been applied, but" : "nothing was changed, because")
-                                + " the agent at " + client
-                                + " did not finish checking the changes. Try again, perhaps with a longer --timeout");
-            }
+            OutageGuard.refuseUnfinished(client, e, partly);
             if (partly || e.hasReason(ProblemReason.PRECONDITION_FAILED)) {
                 throw e;
             }
@@ -205,7 +191,8 @@ public final class ApplyCommand extends PrintingCommand {
                 VipName.problemOf("name", name).ifPresent(problem -> problems.add(name + ": " + problem.message()));
                 for (String address : Objects.requireNonNull(spec.addresses())) {
                     String other = users.put(address.replaceFirst("/.*", ""), name);
-                    if (other != null) {
+                    if (other != null
+                            && !DefinitionFiles.mayShare(address, spec, Objects.requireNonNull(wanted.get(other)))) {
                         problems.add(name + ".addresses: " + other + " also has " + address);
                     }
                 }

@@ -2,6 +2,7 @@ package dev.quorumvip.cli.vip;
 
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.cli.text.Secrets;
 import dev.quorumvip.cli.text.TextTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ record ApplyReport(boolean changed, boolean dryRun, List<Vip> vips, List<String>
                     name,
                     "changed",
                     fields.stream()
-                            .map(field -> new Field(field, former.get(field), later.get(field)))
+                            .map(field -> new Field(field, shown(former.get(field)), shown(later.get(field))))
                             .toList());
         }
     }
@@ -59,6 +60,11 @@ record ApplyReport(boolean changed, boolean dryRun, List<Vip> vips, List<String>
         }
         warnings.forEach(warning -> lines.add("WARNING: " + warning));
         return lines.stream().map(TextTable::clean).toList();
+    }
+
+    /** The output may end up in the log of a pipeline. */
+    private static @Nullable Object shown(@Nullable Object value) {
+        return new Secrets().inJson(value);
     }
 
     private static String text(@Nullable Object value) {

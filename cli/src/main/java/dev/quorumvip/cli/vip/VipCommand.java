@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -56,6 +55,7 @@ public final class VipCommand extends PrintingCommand {
 
     private static final String OWNED =
             "Proceed even if another program, such as the Kubernetes operator, owns the virtual IP.";
+    private static final String CORRECT_IT = "Correct the definition";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -125,6 +125,7 @@ public final class VipCommand extends PrintingCommand {
                     @Nullable
                     Path file,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
+            @Mixin OutageGuard guard,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -134,16 +135,19 @@ public final class VipCommand extends PrintingCommand {
         }
         AgentClient client = connection.client();
         Object wanted = file == null ? options.spec(given) : DefinitionFiles.readOne(file);
-        Optional<VipSpec> before = file == null ? lastKnown(client, name) : Optional.empty();
+        Optional<VipSpec> before = lastKnown(client, name);
+        if (before.isPresent()) {
+            guard.check(client, name, wanted, CORRECT_IT);
+        }
         byte[] answer = client.put(ApiPaths.vip(name) + (takeOver ? TAKE_OVER : ""), wanted);
         report(
                 client.read(answer, Accepted.class),
                 "virtual IP " + name + " is set" + (file == null ? " to " + String.join(", ", given) : " as in " + file)
                         + ". Run 'quorumvip status' to see which node holds it");
-        before.ifPresent(former -> warnOfLost(name, former, wanted));
+        before.filter(former -> file == null).ifPresent(former -> warnOfLost(name, former, wanted));
     }
 
-    /** Only for a warning, so an agent that cannot tell is no obstacle. */
+    /** Empty also without a quorum, which the write then reports. */
     private static Optional<VipSpec> lastKnown(AgentClient client, String name) throws AgentCallException {
         try {
             return client.find(ApiPaths.vip(name), VipStatus.class).map(VipStatus::spec);
@@ -163,9 +167,12 @@ public final class VipCommand extends PrintingCommand {
      */
     private record Change(Optional<Object> wanted, String done) {}
 
+    private interface Edit {
+        Change apply(VipSpec now) throws AgentCallException;
+    }
+
     /** Applies a change to the current definition, and again to a newer one if another change comes first. */
-    private void update(AgentClient client, String name, boolean takeOver, Function<VipSpec, Change> edit)
-            throws AgentCallException {
+    private void update(AgentClient client, String name, boolean takeOver, Edit edit) throws AgentCallException {
         VipClient vips = new VipClient(client);
         vips.retrying(() -> {
             VipStatus now = vips.current(name);
@@ -225,6 +232,7 @@ public final class VipCommand extends PrintingCommand {
                     @Nullable
                     Path file,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
+            @Mixin OutageGuard guard,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -234,8 +242,10 @@ public final class VipCommand extends PrintingCommand {
         if (Json.fields(changes).isEmpty() && file == null) {
             throw wrongUsage("nothing to change: give an address, an option or --file");
         }
-        update(connection.client(), name, takeOver, now -> {
+        AgentClient client = connection.client();
+        update(client, name, takeOver, now -> {
             Object wanted = DefinitionFiles.patched(now, changes);
+            guard.check(client, name, wanted, CORRECT_IT);
             return new Change(Optional.of(wanted), "virtual IP " + name + changed(now, wanted));
         });
     }
@@ -251,6 +261,7 @@ public final class VipCommand extends PrintingCommand {
     void edit(
             @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
+            @Mixin OutageGuard guard,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
         AgentClient client = connection.client();
@@ -262,12 +273,13 @@ public final class VipCommand extends PrintingCommand {
         if (SavedText.readLeniently(file).equals(before)) {
             print("nothing was changed");
         } else {
-            changeAsIn(client, name, opened, file, takeOver);
+            changeAsIn(client, name, opened, file, takeOver, guard);
         }
         Files.delete(file);
     }
 
-    private void changeAsIn(AgentClient client, String name, VipSpec opened, Path file, boolean takeOver) {
+    private void changeAsIn(
+            AgentClient client, String name, VipSpec opened, Path file, boolean takeOver, OutageGuard guard) {
         try {
             Object edited = DefinitionFiles.readOne(file);
             update(client, name, takeOver, now -> {
@@ -276,6 +288,12 @@ public final class VipCommand extends PrintingCommand {
                             + " was changed while you edited it.\nYour edits were not applied, and are saved in " + file
                             + ". Run 'quorumvip vip edit " + name + "' again");
                 }
+                guard.check(
+                        client,
+                        name,
+                        edited,
+                        "Your edits are saved in " + file + ". Run 'quorumvip vip set " + name + " --file " + file
+                                + "' after correcting them");
                 return new Change(Optional.of(edited), "virtual IP " + name + " is changed");
             });
         } catch (IOException e) {

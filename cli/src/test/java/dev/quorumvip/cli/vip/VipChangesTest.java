@@ -64,6 +64,60 @@ class VipChangesTest {
     }
 
     @Test
+    void setPatchAndEditRefuseToLeaveAServedVipWithoutANode() {
+        somebodySets("web", "10.0.0.5/24");
+        for (Execution refused : List.of(
+                on("vip", "set", "web", "10.0.0.5/24", "--node", "node-01"),
+                on("vip", "patch", "web", "--node", "node-01"),
+                edit(file -> Files.writeString(file, "address: 10.0.0.5/24\nnodes: [node-01]\n")))) {
+            assertThat(refused.code()).isEqualTo(1);
+            assertThat(refused.err()).contains("nothing was changed", "leaves no node", "--force");
+        }
+        assertThat(spec("web").nodes()).isNullOrEmpty();
+
+        on("vip", "patch", "web", "--node", "node-01", "--force").succeeded();
+        assertThat(spec("web").nodes()).containsExactly("node-01");
+    }
+
+    @Test
+    void applyShowsNoCredentialsOfACheck() throws IOException {
+        somebodySets("web", "10.0.0.5/24");
+        Path file = Files.writeString(directory.resolve("web.yaml"), """
+                address: 10.0.0.5/24
+                healthChecks:
+                  - {name: page, http: {port: 80, path: '/up?key=s3cr3t', headers: {X-Key: s3cr3t}}}
+                  - {name: db, exec: {command: ['/usr/bin/mysqladmin -ps3cr3t ping']}}
+                """);
+
+        for (String form : List.of("--dry-run", "--output=json")) {
+            assertThat(on("apply", "-f", file.toString(), form).out())
+                    .contains("X-Key", "mysqladmin")
+                    .doesNotContain("s3cr3t");
+        }
+    }
+
+    @Test
+    void validationAcceptsALinkLocalAddressOnTwoInterfaces() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("vips.yaml"),
+                "vips: {a: {address: 'fe80::1/64', interface: eth1}, b: {address: 'fe80::1/64', interface: eth2}}");
+
+        on("apply", "-f", file.toString(), "--validate").succeeded();
+    }
+
+    @Test
+    void validationReadsTheDefinitionsOfAFullState() throws IOException {
+        String check = "[{name: a, http: {port: 80, path: /" + "a".repeat(1000) + "}}]";
+        StringBuilder text = new StringBuilder("vips:\n");
+        for (int i = 0; text.length() < 4 << 20; i++) {
+            text.append("  v%d: {address: '2001:db8::%x/64', healthChecks: %s}\n".formatted(i, i + 1, check));
+        }
+        Path file = Files.writeString(directory.resolve("vips.yaml"), text);
+
+        on("apply", "-f", file.toString(), "--validate").succeeded();
+    }
+
+    @Test
     void applyShowsOldAndNewValues() throws IOException {
         somebodySets("web", "10.0.0.5/24");
         String file = Files.writeString(directory.resolve("web.yaml"), "address: 10.0.0.6/24")

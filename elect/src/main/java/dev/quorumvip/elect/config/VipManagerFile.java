@@ -35,7 +35,7 @@ final class VipManagerFile {
     static final String INTERFACE = "interface";
 
     /** The names that vip-manager's versions and sample files have for the way in which the address is moved. */
-    static final List<String> MANAGER_TYPE = List.of("manager-type", "hosting_type", "hosting-type");
+    static final List<String> MANAGER_TYPE = List.of("manager-type", "hostingtype", "hosting_type", "hosting-type");
 
     private static final Set<String> KEYS =
             Set.of(DCS_TYPE, DCS_ENDPOINTS, TRIGGER_KEY, TRIGGER_VALUE, CONSUL_TOKEN, IP, NETMASK, INTERFACE);

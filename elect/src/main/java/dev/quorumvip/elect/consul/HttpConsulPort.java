@@ -40,6 +40,8 @@ import javax.net.ssl.SSLException;
 
 /** Uses the JDK's HTTP client. Certificates are read again after TLS has failed, and the token for each request. */
 public final class HttpConsulPort implements ConsulPort, AutoCloseable {
+    private static final int MOST_BODY_BYTES = 3 << 20;
+
     private static final Duration CONNECTING = Duration.ofSeconds(2);
 
     private final List<URI> endpoints;
@@ -68,7 +70,8 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
             throws ConsulException, InterruptedException {
         HttpClient speaking = client(endpoint);
         CompletableFuture<HttpResponse<String>> answer = speaking.sendAsync(
-                request(endpoint, method, path, body), BodyHandlers.ofString(StandardCharsets.UTF_8));
+                request(endpoint, method, path, body),
+                BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MOST_BODY_BYTES));
         try {
             // The client's own time-out covers only the headers (JDK-8208693), so it would wait for ever for a body.
             HttpResponse<String> response = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

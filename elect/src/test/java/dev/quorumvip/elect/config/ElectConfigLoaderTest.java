@@ -65,7 +65,7 @@ class ElectConfigLoaderTest {
         assertThat(load(file + "manager-type: hetzner\n").bind()).isEmpty();
         bind = true;
         assertThat(load(file + "manager-type: basic\n").bind()).isPresent();
-        for (String key : List.of("manager-type", "hosting_type", "hosting-type")) {
+        for (String key : List.of("manager-type", "hostingtype", "hosting_type", "hosting-type")) {
             assertThat(problems(file + key + ": hetzner\n"))
                     .singleElement()
                     .asString()

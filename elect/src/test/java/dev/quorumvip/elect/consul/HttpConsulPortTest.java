@@ -58,6 +58,12 @@ class HttpConsulPortTest {
     }
 
     @Test
+    void limitsTheSizeOfTheBody() {
+        answer("HTTP/1.1 200 OK\r\nContent-Length: 20000000\r\n\r\n" + " ".repeat(4 << 20));
+        assertThat(asking(Duration.ofSeconds(20)).text()).contains("exceeds", "3145728");
+    }
+
+    @Test
     void reportsThatNobodyListens() throws IOException {
         server.close();
         assertThat(asking(Duration.ofSeconds(20)).text()).contains("connection refused. Check that Consul");

@@ -71,6 +71,9 @@ public final class LiveConfig {
         List<String> differences = differences(started, loaded);
         return differences.stream()
                 .filter(name -> !RELOADABLE.contains(name) && !name.equals(FOUNDING_VIPS))
+                // A member needs neither, and their host names may resolve only at times.
+                .filter(name -> !Set.of("join", "initialPeers").contains(name)
+                        || PeerRules.memberIn(started.dataDir()).isEmpty())
                 .filter(name -> !name.equals("clusterSecret") || !isWatched(loaded.clusterSecret()))
                 .filter(name -> !name.equals("timing") || !differences.contains("failoverProfile"))
                 .map(LiveConfig::key)

@@ -36,6 +36,7 @@ import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.net.datagram.Sealer;
 import dev.quorumvip.agent.net.datagram.UdpDatagramPort;
 import dev.quorumvip.agent.net.rest.ControlPlane;
+import dev.quorumvip.agent.net.rest.HttpLimits;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.Departure;
@@ -278,7 +279,7 @@ public final class Agent implements AutoCloseable {
             running = Optional.of(assembly);
             restartWanted = home.restartWanted();
 
-            ControlPlane plane = started.newControlPlane(data.path(), Waiter.BLOCKING);
+            ControlPlane plane = started.newControlPlane(data.path(), Waiter.blocking(HttpLimits::extraTime));
             RestServer rest = resources.add(
                     new RestServer(config.bindHttp().resolve(), plane, registry, tls, administrators(clock)));
             listening("--bind-http " + config.bindHttp(), rest::start);

@@ -19,8 +19,13 @@ public final class Credentials {
         return query < 0 ? path : path.substring(0, query + 1) + HIDDEN;
     }
 
+    /** Also hides arguments that were written into the program's path by mistake. */
     public static List<String> hiddenInCommand(List<String> command) {
-        return command.size() < 2 ? command : List.of(command.getFirst(), HIDDEN);
+        if (command.isEmpty()) {
+            return command;
+        }
+        String program = command.getFirst().split("\\s", 2)[0];
+        return command.equals(List.of(program)) ? command : List.of(program, HIDDEN);
     }
 
     /** Hides the arguments that a program repeats in its output, and the values of those like {@code --password=VALUE}. */
@@ -35,7 +40,7 @@ public final class Credentials {
 
     /** Follows advice that shows commands with hidden arguments. Empty if they have no arguments. */
     public static String hint(List<List<String>> commands) {
-        return commands.stream().allMatch(command -> command.size() < 2)
+        return commands.stream().allMatch(command -> hiddenInCommand(command).equals(command))
                 ? ""
                 : " (with the arguments that 'quorumvip vip list -o yaml' shows to an administrator)";
     }

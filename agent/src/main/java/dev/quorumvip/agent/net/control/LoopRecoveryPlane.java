@@ -193,7 +193,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
 
     private <T> T await(CompletableFuture<T> answer) throws ClusterUnavailableException {
         try {
-            return waiter.get(answer, PATIENCE);
+            return waiter.get(answer, PATIENCE.plus(waiter.extraTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterUnavailableException("the request was cancelled: try again");

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.net.rest.Operation.Body;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.DqliteStatus;
 import dev.quorumvip.api.DqliteVip;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipStatus;
@@ -99,6 +100,11 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
         if (present.isPresent() && present.get().spec().owner() == null) {
             VipAddress first = plain.addresses().getFirst();
             ObjectNode spec = (ObjectNode) Json.tree(present.get().spec());
+            String former = IpText.of(
+                    VipAddress.parse(present.get().addresses().getFirst()).ip());
+            if (spec.get("addressInterfaces") instanceof ObjectNode interfaces && interfaces.has(former)) {
+                interfaces.putIfAbsent(IpText.of(first.ip()), interfaces.remove(former));
+            }
             ArrayNode addresses = spec.putArray("addresses").add(first.toString());
             present.get().addresses().stream()
                     .skip(1)

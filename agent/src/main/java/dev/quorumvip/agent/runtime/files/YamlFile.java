@@ -42,6 +42,9 @@ import org.yaml.snakeyaml.tokens.Token;
 
 /** Reads and writes YAML. It also reads JSON, which is YAML too. SnakeYAML resolves aliases and merge keys. */
 public final class YamlFile {
+    /** Enough for all definitions of a cluster whose state is full. */
+    public static final int MOST_BYTES = 12 << 20;
+
     /** Aliases of aliases can make a short file endless. */
     private static final int MOST_VALUES = 100_000;
 
@@ -235,6 +238,7 @@ public final class YamlFile {
     private static LoaderOptions options() {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MOST_VALUES);
+        options.setCodePointLimit(MOST_BYTES);
         return options;
     }
 

@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.model.state.SharedAddresses;
 import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
@@ -22,6 +23,7 @@ import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VirtualIpManifest;
 import dev.quorumvip.files.SmallFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,8 +177,8 @@ public final class DefinitionFiles {
         if (!piped && (!Files.exists(file) || Files.isDirectory(file))) {
             throw new IOException(file + " is not a file");
         }
-        try {
-            return piped ? SmallFile.read(System.in) : SmallFile.read(file);
+        try (InputStream opened = piped ? InputStream.nullInputStream() : Files.newInputStream(file)) {
+            return SmallFile.read(piped ? System.in : opened, YamlFile.MOST_BYTES);
         } catch (IOException e) {
             throw new IOException(shown(file) + " cannot be read: " + FileErrors.cause(e), e);
         }
@@ -212,6 +214,16 @@ public final class DefinitionFiles {
                 .distinct()
                 .filter(field -> !Objects.equals(former.get(field), later.get(field)))
                 .toList();
+    }
+
+    /** Whether two valid definitions may both have this address. */
+    public static boolean mayShare(String address, VipSpec one, VipSpec other) {
+        return DefinitionReader.read(Json.tree(one)) instanceof Reading.Read(var first)
+                && DefinitionReader.read(Json.tree(other)) instanceof Reading.Read(var second)
+                && SharedAddresses.allowed(
+                        IpText.parse(address.replaceFirst("/.*", "")),
+                        first.interfaceChoice(),
+                        second.interfaceChoice());
     }
 
     /** The canonical texts of the addresses, with a prefix only where one was written. */

@@ -2,11 +2,17 @@ package dev.quorumvip.agent.app.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +58,21 @@ class LiveConfigTest {
         assertThat(config.needRestart()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"join", "initial-peers"})
+    void aMemberNeedsNoRestartForTheAddressesOfItsPeers(String key) throws Exception {
+        LiveConfig config = new LiveConfig(load(""));
+        config.reloaded(load(key + ": [192.0.2.1, 192.0.2.2, 192.0.2.3]"));
+        assertThat(config.needRestart()).containsExactly(key);
+
+        try (DataDirectory data =
+                DataDirectory.open(directory.resolve("data"), new Random(1), InstantSource.system())) {
+            data.membership().write(new Membership(new UUID(1, 2), List.of("192.0.2.1:8800"), 1, false));
+        }
+
+        assertThat(config.needRestart()).isEmpty();
+    }
+
     @Test
     void noRestartAppliesFoundingVips() throws Exception {
         LiveConfig config = new LiveConfig(load(""));
@@ -64,7 +85,8 @@ class LiveConfigTest {
 
     private AgentConfig load(String text) throws IOException, AgentConfigException {
         Path file = Files.writeString(
-                directory.resolve("a.yaml"), "data-dir: /d\nbind-cluster: 192.0.2.1\niface: eth0\n" + text);
+                directory.resolve("a.yaml"),
+                "data-dir: " + directory.resolve("data") + "\nbind-cluster: 192.0.2.1\niface: eth0\n" + text);
         return new AgentConfigLoader(Map.of(), () -> "node1")
                 .load(new ConfigFlags(Map.of(), Optional.of(file.toString())))
                 .config();

@@ -51,6 +51,18 @@ class RestServerTest {
     }
 
     @Test
+    void dqlitesPutKeepsTheInterfaceOfTheFirstAddress() throws Exception {
+        String definition = "{\"addresses\":[\"%1$s/24\",\"10.0.1.6/24\"],\"addressInterfaces\":{\"%1$s\":\"eth1\"}}";
+        accepted(server.put("/v1/vips/default", definition.formatted("10.0.0.7")));
+        var expected = plane.specs.get("default");
+        accepted(server.put("/v1/vips/default", definition.formatted("10.0.0.5")));
+
+        accepted(server.put("/vip", "{\"vip\":\"10.0.0.7/24\"}"));
+
+        assertThat(plane.specs.get("default")).isEqualTo(expected);
+    }
+
+    @Test
     void answersStatusInDqlitesFormat() throws Exception {
         assertThat(server.get("/status").body())
                 .isEqualTo("{\"id\":11,\"leader_id\":12,\"is_leader\":false,\"cluster_members\":["

@@ -1,9 +1,10 @@
-package dev.quorumvip.cli.report;
+package dev.quorumvip.cli.text;
 
 import static dev.quorumvip.agent.model.check.Credentials.HIDDEN;
 
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.check.Credentials;
+import dev.quorumvip.agent.model.definition.ObjectFields;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps possible credentials out of a report, in two steps. They are removed from the fields in which they belong. Each removed
+ * Keeps possible credentials out of output that others may read, in two steps. They are removed from the fields in which they belong. Each removed
  * value is then also removed from free text, such as the log, in which a program or an older release may have repeated it.
  */
-final class Secrets {
+public final class Secrets {
     /** Shorter values occur in any text by chance. */
     private static final int SHORTEST = 4;
 
@@ -35,7 +36,7 @@ final class Secrets {
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /** Remembers all text in a value, and returns its replacement. */
-    String hide(@Nullable Object value) {
+    public String hide(@Nullable Object value) {
         switch (value) {
             case null -> {}
             case Map<?, ?> fields -> fields.values().forEach(this::hide);
@@ -43,7 +44,12 @@ final class Secrets {
             default -> {
                 String text = value.toString().strip();
                 if (text.length() >= SHORTEST && !HARMLESS.matcher(text).matches()) {
-                    known.add(text);
+                    // Messages also quote it shortened, as a path, or with escaped quotes.
+                    known.addAll(List.of(
+                            text,
+                            ObjectFields.shown(text),
+                            text.replaceAll("(?<=.)//+", "/"),
+                            text.replace("\"", "\\\"")));
                 }
             }
         }
@@ -51,14 +57,17 @@ final class Secrets {
     }
 
     /** The program without its arguments. */
-    List<String> inCommand(List<?> command) {
+    public List<String> inCommand(List<?> command) {
         command.stream().skip(1).forEach(this::hide);
+        command.stream()
+                .limit(1)
+                .filter(program -> program.toString().contains(" "))
+                .forEach(this::hide);
         return Credentials.hiddenInCommand(command.stream().map(String::valueOf).toList());
     }
 
     /** A JSON value without the credentials of its health checks, and with {@link #inText} applied to its sentences. */
-    @Nullable
-    Object inJson(@Nullable Object value) {
+    public @Nullable Object inJson(@Nullable Object value) {
         return switch (value) {
             case Map<?, ?> fields -> {
                 Map<Object, @Nullable Object> clean = new LinkedHashMap<>();
@@ -90,7 +99,7 @@ final class Secrets {
     }
 
     /** The text without the values that were hidden so far, the output of programs, tokens, and the credentials in URLs. */
-    String inText(String text) {
+    public String inText(String text) {
         String clean = Program.withoutOutput(text, HIDDEN);
         for (String secret : known) {
             clean = clean.replace(secret, HIDDEN);
