@@ -235,7 +235,8 @@ public final class Agent implements AutoCloseable {
             List<StaleAddresses.Recorded> leftovers = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
                     .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
                     .toList();
-            Host.Kernel kernel = linux.takeOver(leftovers, new FenceMemory(data.stillFenced(), journal::fenced));
+            Host.Kernel kernel = linux.takeOver(
+                    leftovers, new FenceMemory(data.stillFenced().unblocking(address.ip()), journal::fenced));
             kernel.fence()
                     .layers()
                     .forEach(layer -> metrics.fenceLayer(

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +79,11 @@ final class FenceWatch implements AutoCloseable {
     private final Map<InetAddress, Long> moved = new ConcurrentHashMap<>();
 
     private volatile Coverage coverage = new Coverage(Set.of(), Set.of());
-    private volatile Set<InetAddress> toBlock;
+    private volatile Set<InetAddress> toBlock = Set.of();
+
+    /** What the previous run blocked. A starting node's claims come from an old snapshot at first, and may lack these. */
+    private volatile Set<InetAddress> inheritedBlocks;
+
     private volatile boolean covered;
     private volatile boolean current;
     private volatile Set<InetAddress> ofKubeProxy = Set.of();
@@ -103,7 +108,7 @@ final class FenceWatch implements AutoCloseable {
             NftFence fence, NftChannel kernel, Ruleset ruleset, FenceMemory memory, ScheduledExecutorService worker) {
         this.memory = memory;
         this.stored = memory.before();
-        this.toBlock = stored.blocked();
+        this.inheritedBlocks = stored.blocked();
         this.worker = worker;
         this.fence = fence;
         this.table = kernel.tables().getFirst();
@@ -210,6 +215,7 @@ final class FenceWatch implements AutoCloseable {
         long number = round.incrementAndGet();
         if (current && covered && ++roundsCurrent > ROUNDS_TO_LEARN) {
             inherited = Set.of();
+            inheritedBlocks = Set.of();
         }
         int commits = ruleset.generation() - kernel.commits();
         if (!fence.isArmed()) {
@@ -243,7 +249,9 @@ final class FenceWatch implements AutoCloseable {
     }
 
     private Set<InetAddress> blockable() {
-        return toBlock.stream().filter(this::isToBeFenced).collect(Collectors.toSet());
+        return Stream.concat(toBlock.stream(), inheritedBlocks.stream())
+                .filter(this::isToBeFenced)
+                .collect(Collectors.toSet());
     }
 
     private void restoreIfLost() throws NetlinkException {
@@ -411,6 +419,7 @@ final class FenceWatch implements AutoCloseable {
     private void blockOnlyStrays() throws NetlinkException {
         Set<InetAddress> strays = blockable();
         toBlock = Set.of();
+        inheritedBlocks = Set.of();
         strays.retainAll(RtnlAddressTable.localAddresses());
         toBlock = strays;
         if (!strays.isEmpty()) {

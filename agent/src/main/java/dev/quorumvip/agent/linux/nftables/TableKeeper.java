@@ -54,6 +54,8 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     private volatile @Nullable RulesetEvents events;
 
+    private boolean closed;
+
     /** The worker's: whether the last write or removal has failed, for any reason. */
     private boolean unfinished;
 
@@ -111,7 +113,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     /** Sets the content of the tables, without waiting for the write. */
     final synchronized void keep(T content) {
-        if (content.equals(wanted)) {
+        if (closed || content.equals(wanted)) {
             return;
         }
         wanted = content;
@@ -159,8 +161,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     @Override
     public void close() {
-        keep(nothing);
-        ScheduledExecutorService last = worker();
+        ScheduledExecutorService last = keepNothing();
         if (last != null && !last.isShutdown()) {
             // Repeats a removal that has failed.
             last.execute(this::look);
@@ -183,7 +184,10 @@ abstract class TableKeeper<T> implements AutoCloseable {
         ruleset.close();
     }
 
-    private synchronized @Nullable ScheduledExecutorService worker() {
+    /** Definitions that arrive while the agent stops are then ignored. Returns the worker. */
+    private synchronized @Nullable ScheduledExecutorService keepNothing() {
+        keep(nothing);
+        closed = true;
         return worker;
     }
 

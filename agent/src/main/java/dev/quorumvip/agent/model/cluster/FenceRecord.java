@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.cluster;
 
 import java.net.InetAddress;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The addresses that the kernel fence keeps this machine from serving without a grant. A starting agent fences them again before
@@ -16,5 +17,11 @@ public record FenceRecord(Set<InetAddress> fenced, Set<InetAddress> blocked) {
     public FenceRecord {
         fenced = Set.copyOf(fenced);
         blocked = Set.copyOf(blocked);
+    }
+
+    /** For a machine that now has this address as its own. */
+    public FenceRecord unblocking(InetAddress own) {
+        return new FenceRecord(
+                fenced, blocked.stream().filter(ip -> !ip.equals(own)).collect(Collectors.toSet()));
     }
 }

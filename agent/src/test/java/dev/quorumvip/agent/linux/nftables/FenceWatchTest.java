@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.nftables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.FenceRecord;
 import dev.quorumvip.agent.model.finding.FenceFault;
 import dev.quorumvip.agent.serving.fence.FenceMemory;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
@@ -11,10 +12,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +89,27 @@ class FenceWatchTest {
         fence.cover(new Coverage(Set.of(DB), Set.of()));
         fence.coverageIsCurrent();
         awaitFenced(Set.of(DB));
+    }
+
+    @Test
+    void keepsTheFormerRunsBlocksUntilTheNodeHasCaughtUp() throws Exception {
+        fence.close();
+        InetAddress own = InetAddress.ofLiteral("192.0.2.1");
+        FenceRecord before = new FenceRecord(Set.of(WEB, own), Set.of(WEB, own)).unblocking(own);
+        BlockingQueue<FenceRecord> records = new LinkedBlockingQueue<>();
+        FenceMemory memory = new FenceMemory(before, records::add);
+        fence = net.inNear(
+                () -> NftFence.watched(TABLE, Optional.empty(), OwnerSocket.NONE, memory, PATIENCE, System::nanoTime));
+        Callable<Set<InetAddress>> nextBlocks =
+                () -> Objects.requireNonNull(records.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                        .blocked();
+
+        fence.block(Set.of(DB));
+        assertThat(nextBlocks.call()).containsExactlyInAnyOrder(WEB, DB);
+
+        fence.cover(new Coverage(Set.of(DB), Set.of()));
+        fence.coverageIsCurrent();
+        await(() -> nextBlocks.call().equals(Set.of(DB)));
     }
 
     @Test

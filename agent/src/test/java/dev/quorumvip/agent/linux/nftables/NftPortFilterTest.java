@@ -53,6 +53,19 @@ class NftPortFilterTest {
         }
     }
 
+    @Test
+    void definitionsThatArriveAfterTheCloseAreIgnored() throws Exception {
+        InetAddress vip = InetAddress.ofLiteral("192.0.2.10");
+        net.inNear(() -> {
+            filter.keep(Map.of(vip, PORTS));
+            filter.close();
+            filter.keep(Map.of(vip, PORTS));
+            return true;
+        });
+
+        assertThat(reaches(vip, OTHER)).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({"192.0.2.10, 192.0.2.1, 192.0.2.2", "2001:db8::10, 2001:db8::1, 2001:db8::2"})
     void onlyTheNamedPortsOfAnAddressAreReached(String limited, String machines, String clients) throws Exception {

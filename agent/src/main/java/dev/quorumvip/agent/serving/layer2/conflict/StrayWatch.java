@@ -123,7 +123,6 @@ final class StrayWatch {
         List<StrayAddress> before = strays;
         try {
             strays = vips.isEmpty() ? List.of() : addresses.of(vips);
-            // Until the claims are known, the fence blocks what the previous run blocked.
             if (claimed != null) {
                 segment.block(claimed.ips().isEmpty() ? Set.of() : claimed.toBlock(strays, local.list()));
             }
