@@ -109,6 +109,13 @@ class RoutersIT extends ClusterFixture {
     @Tag("thorough")
     void aVipStaysWhenTheOtherMachinesAreCutOff() throws Exception {
         holdPublicAddressOnFirstNode();
+        // The holder asks the router only once it has heard other agents. Then it can also tell that one is cut off.
+        wan.block(node(2));
+        awaitTrue(
+                "n2 is cut off",
+                () -> vip("wan").path("unable").findValuesAsText("node").equals(List.of("n2")));
+        wan.reconnect(node(2));
+        awaitTrue("n2 is back", () -> vip("wan").path("unable").isEmpty());
         long moves = vip("wan").path("transitions").asLong();
 
         wan.splitOff(allBut(node(1)));

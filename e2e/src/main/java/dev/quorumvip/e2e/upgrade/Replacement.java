@@ -151,7 +151,10 @@ final class Replacement {
         started.remove(node);
         cluster.terminate(node);
         OptionalInt code = cluster.awaitEnd(node, READY);
-        if (code.orElse(-1) != 0) {
+        // 0.5.0 exits with 1 if definitions reach a spare while it stops. It has released its VIPs by then.
+        if (cluster.agent(node).output().contains("dev.quorumvip.agent.status.DefinitionsFeed.learn")) {
+            report.say("the former release's agent on %s failed while it stopped, which is its known fault", node);
+        } else if (code.orElse(-1) != 0) {
             report.trouble("the agent on " + node + " was to stop, and ended with " + code);
         }
     }

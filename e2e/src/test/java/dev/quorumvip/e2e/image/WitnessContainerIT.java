@@ -25,8 +25,8 @@ class WitnessContainerIT {
     private static final String DIRECTORY = "/srv/quorumvip";
 
     private static final String ENGINE =
-            "docker run -d --restart always --network host --cap-add NET_ADMIN --cap-add NET_RAW" + " -v " + DIRECTORY
-                    + ":/var/lib/quorumvip IMAGE ";
+            "docker run -d --restart always --stop-timeout 45 --network host --cap-add NET_ADMIN --cap-add NET_RAW"
+                    + " -v " + DIRECTORY + ":/var/lib/quorumvip IMAGE ";
 
     @Test
     @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)

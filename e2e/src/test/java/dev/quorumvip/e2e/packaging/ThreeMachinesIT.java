@@ -130,7 +130,9 @@ class ThreeMachinesIT {
         String first = machine(1).node().address();
         assertThat(mistake(machine, join.replace(first, machine(3).node().address())))
                 .contains("cannot connect to", "Connection refused");
-        assertThat(mistake(machine, join + "x")).contains("wrong token");
+        Programs.Outcome damaged = shown(machine, join + "x");
+        assertThat(damaged.exitCode()).isEqualTo(2);
+        assertThat(damaged.output()).contains("wrong token");
         typed(
                 machine(1),
                 "nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; };"
