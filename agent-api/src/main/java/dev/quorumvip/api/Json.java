@@ -10,11 +10,15 @@ import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The contract's JSON: points in time as ISO 8601 text, and readers that tolerate what a newer agent adds. */
 public final class Json {
@@ -33,6 +37,31 @@ public final class Json {
         try {
             return MAPPER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot write " + value.getClass(), e);
+        }
+    }
+
+    /** Like {@link #bytes}, in twice the time and half the memory: a first pass only measures the value. */
+    public static byte[] bytesInPlace(Object value) {
+        AtomicInteger length = new AtomicInteger();
+        try {
+            MAPPER.writeValue(
+                    new OutputStream() {
+                        @Override
+                        public void write(int one) {
+                            length.incrementAndGet();
+                        }
+
+                        @Override
+                        public void write(byte[] bytes, int from, int count) {
+                            length.addAndGet(count);
+                        }
+                    },
+                    value);
+            ByteBuffer exact = ByteBuffer.allocate(length.get());
+            MAPPER.writeValue(new ByteBufferBackedOutputStream(exact), value);
+            return exact.array();
+        } catch (IOException e) {
             throw new IllegalStateException("cannot write " + value.getClass(), e);
         }
     }

@@ -120,4 +120,11 @@ class JsonReadingTest {
                         Map.of("name", "web", "port", 80))
                 .getOrDefault(wanted, "text");
     }
+
+    @Test
+    void writesTheSameBytesInPlace() {
+        Object value = List.of(Map.of("text", "ä\n".repeat(20_000)), 7);
+
+        assertThat(Json.bytesInPlace(value)).isEqualTo(Json.bytes(value));
+    }
 }

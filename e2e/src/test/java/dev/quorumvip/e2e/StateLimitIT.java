@@ -34,18 +34,14 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fills the state to its limit under the shipped heap, and then restarts an agent, fails over and reads every route. */
 @Tag("thorough")
 class StateLimitIT {
-    private static final int VOTERS = 3;
+    static final int VOTERS = 3;
 
     private static final int READERS = 8;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration PATIENCE = Duration.ofMinutes(3);
 
     enum Dimension {
         VIPS(256, i -> Map.of("address", address(i))),
@@ -91,43 +87,7 @@ class StateLimitIT {
         survives(Dimension.UNUSED_CA_BUNDLES, VOTERS);
     }
 
-    @Tag("size")
-    @ParameterizedTest
-    @Execution(ExecutionMode.SAME_THREAD)
-    @EnumSource(to = "CA_BUNDLES")
-    void survivesAStateThatIsFullOf(Dimension dimension) throws Exception {
-        // The fourth node is a spare, which gets the whole state and its status from the leader.
-        survives(dimension, VOTERS + 1);
-    }
-
-    /** As much as ended an agent of 0.5.0, which had no limit. Here, a larger heap lets it in. */
-    @Test
-    @Tag("size")
-    void aStateAboveTheLimitOpensAndCanBeReduced() throws Exception {
-        try (TestNetwork network = TestNetwork.create(1);
-                Cluster cluster = Cluster.withLongLease(network, "StateLimitIT-above")) {
-            Node node = cluster.nodes().getFirst();
-            cluster.javaOptions("-Xmx320m");
-            cluster.found(cluster.nodes());
-            assertThat(cluster.awaitFounded(PATIENCE)).isTrue();
-            int vips = fill(cluster, node, Dimension.UNUSED_CA_BUNDLES);
-            assertThat(vips).isGreaterThan(200);
-            cluster.kill(node);
-
-            cluster.javaOptions("");
-            cluster.start(node);
-            awaitHeld(cluster, vips);
-            readEveryRoute(cluster, node);
-            assertThat(cluster.rest(node)
-                            .request("PUT", "/v1/vips/more", json(Dimension.VIPS.definition.apply(vips)))
-                            .body())
-                    .contains("STATE_FULL");
-            cluster.awaitAccepted(() -> cluster.rest(node).request("DELETE", "/v1/vips/v1", ""));
-            awaitHeld(cluster, vips - 1);
-        }
-    }
-
-    private static void survives(Dimension dimension, int nodes) throws Exception {
+    static void survives(Dimension dimension, int nodes) throws Exception {
         try (TestNetwork network = TestNetwork.create(nodes);
                 Cluster cluster = Cluster.withLongLease(network, "StateLimitIT-" + dimension)) {
 
@@ -170,7 +130,7 @@ class StateLimitIT {
     }
 
     /** Returns how many VIPs were accepted before a single one was refused. */
-    private static int fill(Cluster cluster, Node door, Dimension dimension) {
+    static int fill(Cluster cluster, Node door, Dimension dimension) {
         int defined = 0;
         for (int batch = dimension.batch; batch > 0; ) {
             String body = json(Map.of(
@@ -191,7 +151,7 @@ class StateLimitIT {
         return defined;
     }
 
-    private static void awaitHeld(Cluster cluster, int vips) {
+    static void awaitHeld(Cluster cluster, int vips) {
         Set<String> running = cluster.running().stream().map(Node::name).collect(Collectors.toSet());
         AgentRest rest = cluster.rest(leader(cluster));
         assertThat(Cluster.await(
@@ -209,7 +169,7 @@ class StateLimitIT {
                 .isTrue();
     }
 
-    private static void readEveryRoute(Cluster cluster, Node node) throws Exception {
+    static void readEveryRoute(Cluster cluster, Node node) throws Exception {
         AgentRest rest = cluster.rest(node);
         List<String> paths = rest.get("/openapi.json")
                 .json()
@@ -263,7 +223,7 @@ class StateLimitIT {
         return IntStream.range(0, count).mapToObj(each).toList();
     }
 
-    private static String json(Object value) {
+    static String json(Object value) {
         return new String(Json.bytes(value), StandardCharsets.UTF_8);
     }
 

@@ -20,6 +20,9 @@ public final class StateSize {
     /** A VIP, an address or a check. A held VIP with one of each was measured at 10 KB. */
     private static final int PART = 4_096;
 
+    /** A port is also kept as a key of the filter. The time to read the filter back grows with the square of their number. */
+    private static final int PORT = 1_024;
+
     /** An entry of a list or a map. */
     private static final int ENTRY = 256;
 
@@ -51,11 +54,9 @@ public final class StateSize {
 
     static long of(VipDefinition vip) {
         long addresses = vip.addresses().size();
-        int filtered = vip.ports().size()
-                + vip.egress().from().size()
-                + vip.egress().except().size();
+        long networks = vip.egress().from().size() + vip.egress().except().size();
         return PART
-                + addresses * (PART + (long) filtered * ENTRY)
+                + addresses * (PART + (long) vip.ports().size() * PORT + networks * ENTRY)
                 + of(vip.nodes())
                 + of(vip.nodeSelector())
                 + of(vip.priorities().keySet())

@@ -66,7 +66,7 @@ class StateSizeTest {
          {"name":"e","exec":{"command":["/x"]}}]}""";
         Reading.Read read = (Reading.Read) DefinitionReader.read(Json.mapper().readTree(json));
 
-        assertThat(StateSize.of(read.definition())).isEqualTo(5 * 4_096 + 10 * 256 + 17 * 8);
+        assertThat(StateSize.of(read.definition())).isEqualTo(5 * 4_096 + 2 * 1_024 + 8 * 256 + 17 * 8);
     }
 
     private static Command.SetVip set(int number) {
