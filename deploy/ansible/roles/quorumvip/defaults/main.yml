@@ -20,6 +20,9 @@ quorumvip_vips: {}
 # Whether to delete the virtual IPs that quorumvip_vips does not define. An empty quorumvip_vips deletes nothing.
 quorumvip_prune: false
 
+# Whether to apply a definition that leaves a served virtual IP without a node.
+quorumvip_force_apply: false
+
 # The names of members to remove permanently. Take them out of the inventory group too.
 quorumvip_removed: []
 

@@ -6,6 +6,9 @@
     owner: root
     group: quorumvip
     mode: "0640"
-    validate: sh -c 'quorumvip start --validate --config %s && touch {{ __quorumvip_marker }}'
+    # The marker stays empty while a reload is enough.
+    validate: >-
+      sh -c 'quorumvip start --validate --config %s
+      && printf "{{ "restart" if __quorumvip_restart | default(true) else "" }}" >> {{ __quorumvip_marker }}'
   diff: false
   when: __quorumvip_installed or not ansible_check_mode

@@ -67,7 +67,7 @@
       ansible.builtin.set_fact:
         __quorumvip_upgrade: "{{ __quorumvip_serves and quorumvip_package | length > 0 and __quorumvip_outdated }}"
         __quorumvip_restart: >-
-          {{ __quorumvip_pending.stat.exists or __quorumvip_changed_keys | difference(__quorumvip_reloadable_keys) | length > 0 }}
+          {{ __quorumvip_pending.stat.size | default(0) > 0 or __quorumvip_changed_keys | difference(__quorumvip_reloadable_keys) | length > 0 }}
 
     # Ansible runs the included files in this order, and the other machines wait meanwhile.
     - name: Update the running members, one at a time
@@ -77,7 +77,7 @@
         loop_var: __quorumvip_turn
       when:
         - inventory_hostname == __quorumvip_turn and __quorumvip_serves
-        - __quorumvip_upgrade or __quorumvip_restart or __quorumvip_changed_keys | length > 0
+        - __quorumvip_upgrade or __quorumvip_restart or __quorumvip_pending.stat.exists or __quorumvip_changed_keys | length > 0
 
     - name: Start the agent at boot
       ansible.builtin.systemd:

@@ -10,7 +10,7 @@
     __quorumvip_dry: false
 
 - name: Change the configuration
-  when: __quorumvip_restart or __quorumvip_changed_keys | length > 0
+  when: __quorumvip_restart or __quorumvip_pending.stat.exists or __quorumvip_changed_keys | length > 0
   block:
     - name: Configure the agent
       ansible.builtin.import_tasks: configure.yml

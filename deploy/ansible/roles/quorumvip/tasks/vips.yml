@@ -2,7 +2,9 @@
 # Health checks may contain credentials, so only the names of the changed fields are shown.
 - name: Apply the definitions
   ansible.builtin.command:
-    cmd: quorumvip apply -f - -o json --timeout 30s {{ '--prune' if quorumvip_prune | bool else '' }} {{ '--dry-run' if ansible_check_mode else '' }}
+    cmd: >-
+      quorumvip apply -f - -o json --timeout 30s {{ '--prune' if quorumvip_prune | bool else '' }}
+      {{ '--force' if quorumvip_force_apply | bool else '' }} {{ '--dry-run' if ansible_check_mode else '' }}
     stdin: "{{ {'vips': quorumvip_vips} | to_json }}"
   environment: "{{ __quorumvip_environment }}"
   register: __quorumvip_applied

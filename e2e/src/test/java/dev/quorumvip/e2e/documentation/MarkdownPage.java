@@ -106,6 +106,24 @@ public record MarkdownPage(Path path, String text) {
                 .toList();
     }
 
+    /** The first indented code block with this text. */
+    public String block(String part) {
+        return blocks().stream()
+                .filter(block -> block.contains(part))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(path + " has no code block with " + part));
+    }
+
+    /** The first code in backticks with this text. */
+    public String quoted(String part) {
+        return QUOTED.matcher(text)
+                .results()
+                .map(quoted -> quoted.group(1))
+                .filter(code -> code.contains(part))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(path + " quotes no code with " + part));
+    }
+
     /** Every command line of {@code quorumvip} on the page, without that word: in code blocks, or quoted. */
     List<String> commands() {
         List<String> commands = new ArrayList<>();

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.api.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.documentation.MarkdownPage;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -76,6 +79,8 @@ class AnsibleRoleIT {
                         .succeeded(),
                 "there is no ansible-playbook here");
         network = TestNetwork.create(5);
+        Programs.run(
+                "cp", "-r", Launcher.path().resolveSibling("../deploy/ansible").toString(), directory.toString());
         Files.setPosixFilePermissions(
                 Files.writeString(directory.resolve("ssh"), SSH), PosixFilePermissions.fromString("rwx------"));
         try (Stream<Path> files = Files.list(Shipped.packages())) {
@@ -208,6 +213,24 @@ class AnsibleRoleIT {
         define(Map.of("b", 150));
 
         assertThat(states()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(6)
+    @Tag("size")
+    void aReloadThatWouldLoseTheVipIsRefusedInEveryRun() throws IOException {
+        machine("b").run("quorumvip vip patch web --select rack=r7");
+        settings.put("labels", Map.of("rack", "typo"));
+        long started = lastStart();
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(refused()).contains("Unable to reload");
+        }
+
+        assertThat(lastStart()).isEqualTo(started);
+        assertThat(machine("b").run("quorumvip vip list")).contains("HELD");
+        settings.put("labels", Map.of("rack", "r7"));
+        play();
     }
 
     @Test
@@ -354,22 +377,23 @@ class AnsibleRoleIT {
         return outcome.output();
     }
 
-    /** At this verbosity, Ansible prints the arguments and results of all tasks. */
+    /** Fills in the example inventory, and runs the manual's command so verbosely that it prints all arguments and results. */
     private Programs.Outcome attempt(String... options) throws IOException {
-        Path inventory = Files.write(
-                directory.resolve("inventory.json"),
-                Json.bytes(Map.of("quorumvip", Map.of("hosts", hosts, "vars", variables))));
+        Path copy = directory.resolve("ansible");
+        YAMLMapper yaml = new YAMLMapper();
+        JsonNode inventory = yaml.readTree(copy.resolve("inventory.example.yml").toFile());
+        inventory.withObject("/quorumvip").set("hosts", yaml.valueToTree(hosts));
+        inventory.withObject("/quorumvip/vars").setAll(yaml.<ObjectNode>valueToTree(variables));
+        yaml.writeValue(copy.resolve("inventory.yml").toFile(), inventory);
         List<String> command = new ArrayList<>(List.of(
                 "env",
+                "--chdir=" + copy,
                 "LC_ALL=C.UTF-8",
                 "ANSIBLE_HOME=" + directory,
                 "ANSIBLE_PIPELINING=true",
-                "ANSIBLE_SSH_ARGS=",
-                "ansible-playbook",
-                "-vvv",
-                "--diff",
-                "--inventory=" + inventory,
-                Launcher.path().resolveSibling("../deploy/ansible/site.yml").toString()));
+                "ANSIBLE_SSH_ARGS="));
+        MarkdownPage guide = MarkdownPage.read(Launcher.path().resolveSibling("../docs/getting-started/FILES.md"));
+        command.addAll(List.of((guide.quoted("ansible-playbook") + " -vvv --diff").split(" ", -1)));
         command.addAll(List.of(options));
         Programs.Outcome outcome = Programs.attempt(command, Duration.ofMinutes(10));
         System.out.println(outcome.output());

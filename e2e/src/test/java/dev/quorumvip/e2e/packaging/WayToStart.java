@@ -232,10 +232,8 @@ enum WayToStart {
 
     /** The page's first code block with this text. */
     private static String block(String page, String text) throws IOException {
-        return MarkdownPage.read(Launcher.path().resolveSibling("../" + page)).blocks().stream()
-                .filter(block -> block.contains(text))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no command with " + text))
+        return MarkdownPage.read(Launcher.path().resolveSibling("../" + page))
+                .block(text)
                 .replace("192.0.2.", TestNetwork.SUBNET);
     }
 
