@@ -54,7 +54,8 @@ public final class StateSize {
 
     static long of(VipDefinition vip) {
         long addresses = vip.addresses().size();
-        long networks = vip.egress().from().size() + vip.egress().except().size();
+        long networks =
+                (long) vip.egress().from().size() + vip.egress().except().size();
         return PART
                 + addresses * (PART + (long) vip.ports().size() * PORT + networks * ENTRY)
                 + of(vip.nodes())
