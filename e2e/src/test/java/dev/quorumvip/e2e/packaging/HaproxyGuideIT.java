@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of the guides in docs/getting-started on three machines with systemd and the shipped package. Only the subnet,
- * the secret and the lease differ from the page. The first line of each block names its machines.
+ * Runs the commands of the guides in docs/getting-started on three machines with systemd and the shipped package. Only the subnet
+ * and the lease differ from the page. The first line of each block names its machines.
  */
 @Tag("thorough")
 @Tag("long")
@@ -49,8 +49,8 @@ class HaproxyGuideIT {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         Path files = DebianRoot.of("trixie");
         assumeTrue(Files.isExecutable(files.resolve("usr/sbin/haproxy")), "the machines' files have no HAProxy");
-        List<String> blocks = MarkdownPage.read(Launcher.path().resolveSibling("../docs/getting-started/" + page))
-                .blocks();
+        MarkdownPage guide = MarkdownPage.read(Launcher.path().resolveSibling("../docs/getting-started/" + page));
+        List<String> blocks = guide.blocks();
         assertThat(blocks).last().asString().contains("is off", "# prints: ");
 
         try (TestNetwork network = TestNetwork.create(3)) {
@@ -58,8 +58,11 @@ class HaproxyGuideIT {
                 for (Node node : network.nodes()) {
                     boot(node, files, directory);
                 }
-                blocks.forEach(block -> follow(block.replace("192.0.2.", TestNetwork.SUBNET)
-                        .replace("SECRET", "the-secret-of-this-test-cluster")));
+                String secret = guide.text().contains("SECRET")
+                        ? machine("a").run(guide.quoted("/dev/urandom")).strip()
+                        : "";
+                blocks.forEach(block ->
+                        follow(block.replace("192.0.2.", TestNetwork.SUBNET).replace("SECRET", secret)));
             } finally {
                 machines.values().forEach(Machine::close);
             }
