@@ -59,7 +59,7 @@ remove_static_pods() {
         stop_static_pod "$machine"
         on_node "$machine" rm -rf /var/lib/quorumvip /run/quorumvip-control-plane
     done
-    kube --server "https://$(address_of "$machine"):6443" -n kube-system delete secret quorum-vip-control-plane --ignore-not-found > /dev/null
+    as_printed "$machine" 'delete secret quorum-vip-control-plane' 's/$/ --ignore-not-found/'
 }
 
 # The previous release founds a new cluster with its own manifest, which is then replaced on one machine at a time.

@@ -38,19 +38,16 @@ TEXT
 install_and_fail_over() {
     cluster_up
     give_image "$1"
-    say "kubectl apply -f deploy/install.yaml"
-    timed "an installation by install.yaml, until all agents are ready" "$PROMISED_INSTALLATION" install_by_manifest
-    say "kubectl apply -f docs/examples/kubernetes/virtualip.yaml"
-    kube apply -f "$ROOT/docs/examples/kubernetes/virtualip.yaml"
+    timed "an installation by install.yaml, until the VirtualIP is ready" "$PROMISED_INSTALLATION" install_by_manifest
     wait_until 60 "the VirtualIP is ready and survives a failure" is_fault_tolerant
     show_virtual_ips
     show_failover
 }
 
 install_by_manifest() {
-    kube apply -f "$ROOT/deploy/install.yaml"
-    say "waiting for the agents to form a cluster"
-    all_agents_ready
+    say "running the commands of README.md:"
+    guide_commands "$ROOT/README.md" deploy/install.yaml >&2
+    by_the_guide "$ROOT" README.md deploy/install.yaml
 }
 
 is_fault_tolerant() {

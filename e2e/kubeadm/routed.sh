@@ -14,7 +14,9 @@ show_routed_service() {
     start_router "$RUN/bird.tar"
     start_web_servers
     kube -n "$RELEASE_NAMESPACE" create secret generic bgp --from-literal "password=$BGP_PASSWORD" > /dev/null
-    change_values daemonset/quorum-vip-agent "bgp.localAs=$NODES_AS" "bgp.peerAs=$ROUTER_AS" "bgp.peers[0]=$SUBNET.1" bgp.passwordSecret=bgp
+    # shellcheck disable=SC2016 # sed's last line
+    by_the_guide "$ROOT" charts/quorum-vip/README.md bgp.localAs '$s/$/ --set bgp.passwordSecret=bgp/'
+    rolled_out daemonset/quorum-vip-agent
     wait_until 30 "BIRD shows its session" has_session
     kube apply -f - > /dev/null << YAML
 apiVersion: quorumvip.io/v1alpha1
@@ -42,7 +44,7 @@ YAML
 }
 
 has_session() {
-    [[ $(kube -n "$RELEASE_NAMESPACE" exec daemonset/quorum-vip-agent -c bird -- birdcl show protocols) == *Established* ]]
+    [[ $(eval "$(guide_commands "$ROOT/charts/quorum-vip/README.md" birdcl)") == *Established* ]]
 }
 
 has_no_route() {

@@ -5,7 +5,7 @@
 VIP=$SUBNET.5
 
 # The parts, in order.
-PARTS=(migration faults upgrades rollout traffic routed returning rebuilt uninstall drain manifest release control-plane)
+PARTS=(migration faults upgrades rollout traffic routed returning rebuilt uninstall drain everyday manifest release control-plane)
 
 # The targets, in milliseconds. A run fails only above LONGEST_OUTAGE, because the nodes, the client and the control plane share one
 # host, which may pause. The summary shows which targets were met.
@@ -105,6 +105,10 @@ run_parts() {
     fi
     if is_wanted drain; then
         drain_and_power_off "$image"
+        cluster_down
+    fi
+    if is_wanted everyday; then
+        follow_the_guides "$image"
         cluster_down
     fi
     if is_wanted manifest; then
