@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The contract's JSON: points in time as ISO 8601 text, and readers that tolerate what a newer agent adds. */
 public final class Json {
@@ -43,22 +42,9 @@ public final class Json {
 
     /** Like {@link #bytes}, in twice the time and half the memory: a first pass only measures the value. */
     public static byte[] bytesInPlace(Object value) {
-        AtomicInteger length = new AtomicInteger();
-        try {
-            MAPPER.writeValue(
-                    new OutputStream() {
-                        @Override
-                        public void write(int one) {
-                            length.incrementAndGet();
-                        }
-
-                        @Override
-                        public void write(byte[] bytes, int from, int count) {
-                            length.addAndGet(count);
-                        }
-                    },
-                    value);
-            ByteBuffer exact = ByteBuffer.allocate(length.get());
+        try (ByteCounter counter = new ByteCounter()) {
+            MAPPER.writeValue(counter, value);
+            ByteBuffer exact = ByteBuffer.allocate(counter.length);
             MAPPER.writeValue(new ByteBufferBackedOutputStream(exact), value);
             return exact.array();
         } catch (IOException e) {
@@ -115,6 +101,20 @@ public final class Json {
     /** Builds the deserializers of a type before its first use. The mapper keeps them. */
     public static void preload(Class<?> type) {
         MAPPER.readerFor(type);
+    }
+
+    private static final class ByteCounter extends OutputStream {
+        private int length;
+
+        @Override
+        public void write(int one) {
+            length++;
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int count) {
+            length += count;
+        }
     }
 
     private static final class InstantReader extends FromStringDeserializer<Instant> {
