@@ -257,8 +257,12 @@ class FlushKernelTest {
         assertThat(open(AgentTables::open).fencedVips()).containsExactlyInAnyOrder(VIP, SIX);
         assertThat(reaches(VIP, OPEN)).isFalse();
         assertThat(reaches(SIX, OPEN)).isTrue();
-        second.block(Set.of());
-        await(() -> new FenceRecord(Set.of(VIP, SIX), Set.of()).equals(stored.get()));
+        second.cover(new Coverage(Set.of(VIP, SIX), Set.of()));
+        second.block(Set.of(SIX));
+        await(() -> !reaches(SIX, OPEN));
+        assertThat(reaches(VIP, OPEN)).as("before the node has caught up").isFalse();
+        second.coverageIsCurrent();
+        await(() -> new FenceRecord(Set.of(VIP, SIX), Set.of(SIX)).equals(stored.get()));
         await(() -> reaches(VIP, OPEN));
     }
 
