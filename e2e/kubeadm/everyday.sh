@@ -182,7 +182,7 @@ install_from_registry() {
     start registry ip netns exec "$HUB" "$programs/usr/bin/docker-registry" serve "$RUN/registry.yml"
     wait_until 30 "the registry answers" hears_from "$registry"
     for node in $(running_nodes); do
-        printf 'server = "http://%s"\n' "$registry" | on_node "$node" install -D /dev/stdin /etc/containerd/certs.d/registry.example/hosts.toml
+        printf '[host."http://%s"]\n' "$registry" | on_node "$node" install -D /dev/stdin /etc/containerd/certs.d/registry.example/hosts.toml
     done
     by_the_guide "$ROOT" charts/quorum-vip/README.md 'skopeo copy' \
         "s,^skopeo copy [^ ]*,in_hub skopeo copy --dest-tls-verify=false docker-archive:$1,; s,//registry.example,//$registry,
