@@ -86,6 +86,9 @@ serve_and_renumber() {
     by_the_guide "$ROOT" "$SERVICES_GUIDE" /metadata/finalizers
     logged guides kube wait --for=delete service/web --timeout=30s
     kube -n "$RELEASE_NAMESPACE" scale deployment quorum-vip-operator --replicas 2 > /dev/null
+    rolled_out deployment/quorum-vip-operator
+    # A VirtualIP that is not ten minutes old would wait for its Service, as after a restore.
+    by_the_guide "$ROOT" "$SERVICES_GUIDE" 'kubectl delete vip -l'
     wait_until 120 "the deleted Service's address is free" is_unbound "$SUBNET.130"
 }
 

@@ -98,9 +98,9 @@ class HostGuidesIT {
         type(a, guide.quoted("systemctl disable"));
 
         awaitPrinted(a, "quorumvip vip list", "HELD");
-        awaitPrinted(a, "ip address", VIP);
+        awaitPrinted(a, "ip address", VIP.replace("/24", "/32"));
         awaitPrinted(a, "journalctl --unit quorumvip --identifier quorumvip --identifier root", "master");
-        assertThat(b.run("ip address")).doesNotContain(VIP);
+        assertThat(b.run("ip address")).doesNotContain(VIP.replace("/24", "/"));
 
         type(a, guide.quoted("vip delete").replace("NAME", "web"));
         a.run("systemctl start keepalived");
