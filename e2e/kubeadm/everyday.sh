@@ -161,11 +161,13 @@ use_fewer_nodes() {
     local upgrade="helm upgrade quorum-vip charts/quorum-vip --namespace $RELEASE_NAMESPACE --reset-then-reuse-values"
     say "running agents only on n1"
     kube label node n1 vips=yes > /dev/null
-    on_nodes drain=always "s,^helm upgrade …,wait_until 120 'n2 and n3 are drained' are_drained n2 n3\\n$upgrade --set-string agent.nodeSelector.vips=yes,"
-    wait_until 120 "n2 runs no agent" has_no_agent_pod n2
-    wait_until 120 "n3 runs no agent" has_no_agent_pod n3
+    on_nodes drain=always "/listed as drained/a wait_until 120 'n2 and n3 are drained' are_drained n2 n3
+        /agents are gone/a wait_until 120 'n2 runs no agent' has_no_agent_pod n2; wait_until 120 'n3 runs no agent' has_no_agent_pod n3
+        s,^helm upgrade …,$upgrade --set-string agent.nodeSelector.vips=yes,"
+    wait_until 10 "n1 holds $VIP" is_held_by n1
+    eval "$upgrade" >> "$RUN/log/guides.log"
     rolled_out daemonset/quorum-vip-agent
-    wait_until 60 "n1 holds $VIP" is_held_by n1
+    wait_until 60 "n1 holds $VIP after its update" is_held_by n1
 }
 
 are_drained() {

@@ -11,9 +11,13 @@ spec:
       {{- include "quorum-vip.selectorLabels" (dict "root" . "component" "agent") | nindent 6 }}
   minReadySeconds: {{ .Values.agent.minReadySeconds }}
   updateStrategy:
+    {{- if include "quorum-vip.upgradeMovesVotes" . }}
+    type: OnDelete
+    {{- else }}
     type: RollingUpdate
     rollingUpdate:
       maxUnavailable: {{ .Values.agent.maxUnavailable }}
+    {{- end }}
   template:
     metadata:
       labels:

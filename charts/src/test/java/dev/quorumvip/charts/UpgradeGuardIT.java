@@ -103,8 +103,25 @@ class UpgradeGuardIT {
 
         if (refusal == null) {
             assertThat(thrown).isNull();
+            assertThat(updateStrategy())
+                    .as("the agent that receives the votes must not restart")
+                    .isEqualTo(voters.contains("*") ? "OnDelete" : "RollingUpdate");
         } else {
             assertThat(thrown).hasMessageContaining(refusal);
         }
+    }
+
+    private static String updateStrategy() {
+        return KUBE.admin()
+                .apps()
+                .daemonSets()
+                .inNamespace("default")
+                .withLabel("app.kubernetes.io/instance", "guard")
+                .list()
+                .getItems()
+                .getFirst()
+                .getSpec()
+                .getUpdateStrategy()
+                .getType();
     }
 }

@@ -1,5 +1,7 @@
 {{- /* Refuses an upgrade that takes the agent off half of the voters or more. The DaemonSet controller deletes all such Pods at once and restarts one
-of the others at the same time, so the quorum could be lost for good. Without a cluster, lookup finds nothing. */}}
+of the others at the same time, so the quorum could be lost for good. If those voters are drained, the result is "true": the other agents
+must keep running to receive the votes. Without a cluster, lookup finds nothing. */}}
+{{- define "quorum-vip.upgradeMovesVotes" }}
 {{- if and .Release.IsUpgrade (not .Values.agent.allowRemovingVoters) }}
 {{- $namespace := .Release.Namespace }}
 {{- $selector := include "quorum-vip.selectorLabels" (dict "root" . "component" "agent") | fromYaml }}
@@ -38,7 +40,8 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- end }}
 {{- /* Drained voters give up their votes when they stop, if another voter stays. */}}
 {{- $handOver := and (eq $undrained 0) (lt $lost (len $voters)) }}
-{{- if and $leaving (or (and (ge (mul 2 $lost) (len $voters)) (not $handOver)) (get $roster "votersChanging")) }}
+{{- $losesQuorum := ge (mul 2 $lost) (len $voters) }}
+{{- if and $leaving (or (and $losesQuorum (not $handOver)) (get $roster "votersChanging")) }}
 {{- $nodes := join " " $leaving }}
 {{- $lines := list (printf "this upgrade would stop the agents on %s at once, and could lose the quorum (voters: %s). Nothing was changed. To upgrade safely, follow these steps:" (join ", " $leaving) (join ", " $voters | default "unknown")) }}
 {{- if not $voters }}
@@ -52,5 +55,7 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- $lines = append $lines (printf "- When these agents have stopped: kubectl annotate node %s quorumvip.io/drain-" $nodes) }}
 {{- $lines = append $lines "To skip this check: --set agent.allowRemovingVoters=true" }}
 {{- fail (join "\n" $lines) }}
+{{- end }}
+{{- if and $leaving $losesQuorum }}true{{ end }}
 {{- end }}
 {{- end }}
