@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Measures outages while all agents, or all operators, are replaced in the test cluster. Sourced by bin/test-cluster.
 
-# One VIP for each of the three nodes, sorted by name. The last one belongs to a Service.
+# As many VIPs as nodes, sorted by name. The last one belongs to a Service.
 UPGRADE_VIPS=("$VIP" "$SUBNET.51" "$SUBNET.52")
 
 # If a VIP always moved to the next agent to be replaced, a rolling upgrade of N agents would move it N times.
@@ -35,8 +35,9 @@ shows() {
 
 # upgrade WHAT MOVES COMMAND…: runs a command that replaces all Pods, and reports each VIP's moves and outage.
 upgrade() {
-    local what=$1 most=$2 ip watcher began=$SECONDS
+    local what=$1 most=$2 ip watcher spread began=$SECONDS
     settled
+    spread=$(times_spread)
     watch_clients "${UPGRADE_VIPS[@]}"
     sleep 1
     ip -n "$CLIENT" neigh show > "$RUN/log/neighbours.log"
@@ -49,9 +50,21 @@ upgrade() {
     kill "$watcher" 2> /dev/null || true
     wait "$watcher" 2> /dev/null || true
     say "$what, in $((SECONDS - began)) s:"
-    for ip in "${UPGRADE_VIPS[@]}"; do
+    for ip in "${UPGRADE_VIPS[@]::2}"; do
         said "$what" "$ip" "$most"
     done
+    said "$what" "${UPGRADE_VIPS[2]}" $((most + $(times_spread) - spread))
+}
+
+# How often the operator has moved the Service's address to a node with fewer addresses, as it does after a rollout.
+times_spread() {
+    kube get events --field-selector involvedObject.name=web-2,reason=Rebalanced -o name | wc -l
+}
+
+is_spread() {
+    local node
+    node=$(holders "${UPGRADE_VIPS[2]}")
+    [[ -n $node && $node != "$(holders "${UPGRADE_VIPS[0]}")" && $node != "$(holders "${UPGRADE_VIPS[1]}")" ]]
 }
 
 # said WHAT IP MOST: reports the VIP's moves and outage. Fails after more than MOST moves, or a very long outage.
@@ -77,7 +90,9 @@ changes_of_neighbour() {
 
 upgrade_everything() {
     more_virtual_ips
+    wait_until 90 "the new Service's address has a node to itself" is_spread
     upgrade "all agents were replaced" "$MOST_MOVES" change_values daemonset/quorum-vip-agent agent.podAnnotations.revision=second
+    wait_until 90 "the Service's address has a node to itself again" is_spread
     upgrade "the operators were replaced" 0 change_values deployment/quorum-vip-operator agent.podAnnotations.revision=second \
         operator.podAnnotations.revision=second
 }
