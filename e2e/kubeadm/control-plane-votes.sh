@@ -134,6 +134,7 @@ CONFIG
 install_service() {
     on_node "$1" mkdir -p /run/systemd/system
     on_node "$1" tee -a /etc/passwd > /dev/null <<< 'quorumvip:x:65532:65532::/var/lib/quorumvip:/usr/sbin/nologin'
+    on_node "$1" tee -a /etc/group > /dev/null <<< 'quorumvip:x:65532:'
     on_node "$1" tee /usr/local/sbin/systemctl > /dev/null << 'SYSTEMCTL'
 #!/usr/bin/env bash
 [[ $* == 'restart quorumvip' ]] || exit 0

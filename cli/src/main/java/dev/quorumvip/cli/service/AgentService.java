@@ -402,8 +402,8 @@ public final class AgentService {
         return new CommandFailedException(
                 switch (e) {
                     case AccessDeniedException denied -> denied.getFile() + ": access denied. Run the command as root";
-                    case UserPrincipalNotFoundException missing ->
-                        "there is no user '" + missing.getName() + "'. Check that the quorumvip package is installed";
+                    case UserPrincipalNotFoundException _ ->
+                        "the user or the group 'quorumvip' does not exist. Check that the quorumvip package is installed";
                     default -> file + ": " + e;
                 });
     }

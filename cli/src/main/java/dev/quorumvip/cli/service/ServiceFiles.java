@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
@@ -66,12 +67,20 @@ record ServiceFiles(Path directory, String user) {
         if (change.writesSecret() || change.certificate().isPresent()) {
             var unused = owner();
         }
+        if (Files.notExists(config())) {
+            var unused = group();
+        }
     }
 
-    /** The configuration may get credentials. The service's group has the name of its user. */
+    /** The configuration may get credentials. */
     private void shareWithAgent(PosixFileAttributeView file) throws IOException {
-        file.setGroup(directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(user));
+        file.setGroup(group());
         Access.mode("rw-r-----").grant(file);
+    }
+
+    /** The service's group has the name of its user. */
+    private GroupPrincipal group() throws IOException {
+        return directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(user);
     }
 
     private UserPrincipal owner() throws IOException {

@@ -357,6 +357,19 @@ class SetupCommandsTest {
         assertThat(started).isEmpty();
     }
 
+    /** The user {@code sync} has no group of its name. */
+    @Test
+    void aMissingGroupIsNamedBeforeAnythingIsWritten() {
+        AgentService service = new AgentService(directory.resolve("etc"), directory.resolve("data"), "sync", () -> {});
+        Execution run = run(
+                new InitCommand(service, Endpoint.http(agent.hostPort()), new PretendedMachine()),
+                "--bind-cluster",
+                "192.0.2.11:8800");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("the group 'quorumvip' does not exist");
+        assertThat(directory.resolve("etc")).doesNotExist();
+    }
+
     @Test
     void saysWhatTheServiceManagerSaid() {
         AgentService service = new AgentService(directory.resolve("etc"), directory.resolve("data"), user(), () -> {
