@@ -42,11 +42,14 @@ import org.slf4j.LoggerFactory;
 public final class QuorumWatch extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
 
-    /** How long the last read stays valid. That is long enough to switch to another source. */
+    /** How long the last read stays valid after any agent last reported a quorum. */
     static final Duration GOOD_FOR = Duration.ofSeconds(3);
 
-    /** How long the last read stays valid if the source still has a quorum, but is slow to return its full status. */
-    private static final Duration GOOD_FROM_A_SLOW_SOURCE = Duration.ofSeconds(10);
+    /**
+     * How long it stays valid at most. When it expires, the status of every VirtualIP is written twice, which must not
+     * be the answer to agents that are merely busy.
+     */
+    private static final Duration GOOD_AT_MOST = Duration.ofSeconds(10);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
 
@@ -75,7 +78,7 @@ public final class QuorumWatch extends Loop {
     private boolean settled;
     private long readAt;
     private boolean read;
-    private long readIn;
+    private long quorumAt;
 
     /**
      * Creates a watch without starting it.
@@ -162,8 +165,13 @@ public final class QuorumWatch extends Loop {
                 sightings.are(there, now);
                 agents.forgetAllBut(there);
             }
-            case Signal.Stood(AgentPod agent, var standing) ->
-                sightings.saw(AgentSight.of(agent, standing), isSource(agent), now);
+            case Signal.Stood(AgentPod agent, var standing) -> {
+                AgentSight sight = AgentSight.of(agent, standing);
+                sightings.saw(sight, isSource(agent), now);
+                if (sight.confirmed() && eventsOf.filter(sight::isAstray).isEmpty()) {
+                    quorumAt = now;
+                }
+            }
             case Signal.Silent(AgentPod agent, String why) ->
                 sightings.saw(AgentSight.unreached(agent, why), isSource(agent), now);
             case Signal.FromSource result -> {
@@ -310,8 +318,8 @@ public final class QuorumWatch extends Loop {
 
     private void fresh(long now) {
         read = true;
-        readIn = sessions;
         readAt = now;
+        quorumAt = now;
         confirmedAt = Optional.of(wall.instant());
     }
 
@@ -350,12 +358,6 @@ public final class QuorumWatch extends Loop {
         }
     }
 
-    private Duration goodFor() {
-        return source != null && current(readIn) && sightings.confirms(source.agent())
-                ? GOOD_FROM_A_SLOW_SOURCE
-                : GOOD_FOR;
-    }
-
     private Reach reach(long now) {
         Optional<String> cluster = cluster();
         List<AgentSight> all = sightings.all().stream()
@@ -366,7 +368,7 @@ public final class QuorumWatch extends Loop {
                 : all.isEmpty() && !sightings.all().isEmpty()) {
             return Reach.SPLIT;
         }
-        if (read && now - readAt < goodFor().toNanos() && !all.isEmpty()) {
+        if (read && now - readAt < GOOD_AT_MOST.toNanos() && now - quorumAt < GOOD_FOR.toNanos() && !all.isEmpty()) {
             return Reach.CONFIRMED;
         }
         if (all.isEmpty()) {

@@ -107,12 +107,6 @@ final class Sightings {
         return !agents.isEmpty() && agents.values().stream().allMatch(asked -> asked.seen);
     }
 
-    /** Whether a majority answers this agent, by what it said last. */
-    boolean confirms(AgentPod agent) {
-        Asked asked = agents.get(agent);
-        return asked != null && asked.sight.confirmed();
-    }
-
     List<AgentSight> all() {
         return agents.values().stream().map(asked -> asked.sight).toList();
     }

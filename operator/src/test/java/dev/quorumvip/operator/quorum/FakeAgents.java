@@ -54,6 +54,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final Map<String, VipSpec> sent = new ConcurrentHashMap<>();
     public volatile int leader = 1;
 
+    /** Whether the agents are too busy to return their full status. They still report their quorum. */
+    public volatile boolean busy;
+
     /** Whether every write with a condition gets status 412. */
     public volatile boolean changedMeanwhile;
 
@@ -172,6 +175,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         public NodeStatus status() throws AgentCallException {
             answering();
             asked.add("status of n" + number);
+            if (busy) {
+                throw AgentCallExceptions.unreachable();
+            }
             return new NodeStatus(
                     new NodeIdentity(number, "n" + number, "10.0.0." + number + ":8800", "test", Samples.NOON),
                     clusters.get(number),

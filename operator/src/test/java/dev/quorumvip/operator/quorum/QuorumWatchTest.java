@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.api.ClusterEvent;
+import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.ProofStatus;
 import dev.quorumvip.api.SightingStatus;
@@ -14,6 +15,7 @@ import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.operator.Samples;
 import dev.quorumvip.operator.agents.AgentPod;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -147,6 +149,44 @@ class QuorumWatchTest {
         nanos.addAndGet(Sightings.ASK_MEMBERS.toNanos());
         awaitAsked("follow n3 after 9-0");
         assertThat(reached).containsOnly(Reach.CONFIRMED);
+    }
+
+    @Test
+    void keepsTheLastReadOfBusyAgentsWhenItChangesItsSource() {
+        AtomicLong nanos = new AtomicLong();
+        clock = nanos::get;
+        QuorumWatch watch = watch();
+        awaitView(
+                watch,
+                view -> view.confirmed()
+                        && view.agents().stream()
+                                .allMatch(sight -> sight.standing().isPresent()));
+        agents.busy = true;
+
+        agents.leader = 2;
+        nanos.set(Duration.ofSeconds(2).toNanos());
+        awaitSource(watch, "n2");
+        awaitLeaderOfN3(watch, 2);
+        agents.leader = 1;
+        nanos.set(Duration.ofSeconds(4).toNanos());
+        assertThat(awaitLeaderOfN3(watch, 1).reach()).isEqualTo(Reach.CONFIRMED);
+        assertThat(reached).containsOnly(Reach.CONFIRMED);
+
+        agents.leader = 2;
+        nanos.set(Duration.ofSeconds(10).toNanos());
+        assertThat(awaitLeaderOfN3(watch, 2).reach()).isEqualTo(Reach.UNREACHABLE);
+    }
+
+    /** The first view after n3 has reported this leader. */
+    private static QuorumView awaitLeaderOfN3(QuorumWatch watch, int leader) {
+        return awaitView(
+                watch,
+                view -> view.agents()
+                        .getLast()
+                        .standing()
+                        .map(ClusterStanding::leader)
+                        .filter(reported -> reported.id() == leader)
+                        .isPresent());
     }
 
     @Test
