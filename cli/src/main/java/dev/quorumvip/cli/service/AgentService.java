@@ -324,11 +324,7 @@ public final class AgentService {
             }
         }
         ServiceChange change = new ServiceChange(command, config().with(settings, replaced), secret, Optional.empty());
-        try {
-            files.requireWritable(change);
-        } catch (IOException e) {
-            throw failure(files.config(), e);
-        }
+        onFiles(() -> files.requireWritable(change));
         return change;
     }
 
@@ -393,6 +389,9 @@ public final class AgentService {
     private void onFiles(Write write) {
         try {
             write.run();
+        } catch (UserPrincipalNotFoundException e) {
+            throw new CommandFailedException("the user or the group '" + files.user()
+                    + "' does not exist. Check that the quorumvip package is installed");
         } catch (IOException e) {
             throw failure(files.directory(), e);
         }
@@ -400,11 +399,8 @@ public final class AgentService {
 
     private static CommandFailedException failure(Path file, IOException e) {
         return new CommandFailedException(
-                switch (e) {
-                    case AccessDeniedException denied -> denied.getFile() + ": access denied. Run the command as root";
-                    case UserPrincipalNotFoundException _ ->
-                        "the user or the group 'quorumvip' does not exist. Check that the quorumvip package is installed";
-                    default -> file + ": " + e;
-                });
+                e instanceof AccessDeniedException denied
+                        ? denied.getFile() + ": access denied. Run the command as root"
+                        : file + ": " + e);
     }
 }

@@ -366,7 +366,7 @@ class SetupCommandsTest {
                 "--bind-cluster",
                 "192.0.2.11:8800");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("the group 'quorumvip' does not exist");
+        assertThat(run.err()).contains("the group 'sync' does not exist");
         assertThat(directory.resolve("etc")).doesNotExist();
     }
 
