@@ -53,7 +53,9 @@ upgrade() {
     for ip in "${UPGRADE_VIPS[@]::2}"; do
         said "$what" "$ip" "$most"
     done
-    said "$what" "${UPGRADE_VIPS[2]}" $((most + $(times_spread) - spread))
+    # If no address has to move, there is nothing to spread.
+    ((most == 0)) || most=$((most + $(times_spread) - spread))
+    said "$what" "${UPGRADE_VIPS[2]}" "$most"
 }
 
 # How often the operator has moved the Service's address to a node with fewer addresses, as it does after a rollout.
