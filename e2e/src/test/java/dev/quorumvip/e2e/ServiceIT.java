@@ -277,6 +277,10 @@ class ServiceIT extends ServiceFixture {
         delete("b");
         service.setStatus(null);
         vip.setStatus(null);
+        // As a restore does. The API server frees these only after the deletion is visible.
+        service.getSpec().setClusterIP(null);
+        service.getSpec().setClusterIPs(List.of());
+        service.getSpec().getPorts().forEach(port -> port.setNodePort(null));
         if (!annotated) {
             service.getMetadata().setAnnotations(Map.of());
         }

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.upgrade;
 
+import dev.quorumvip.e2e.agent.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -15,6 +16,10 @@ record Release(String name, Path home) {
         if (!Files.isExecutable(home.resolve("bin/quorumvip"))) {
             throw new IllegalArgumentException(home + " is no checkout of quorum-vip");
         }
+    }
+
+    static Release current() {
+        return new Release("this one", Launcher.path().resolveSibling(".."));
     }
 
     Path launcher() {

@@ -13,10 +13,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -67,8 +68,8 @@ final class Replacement {
     private final Watch watch;
     private final Report report;
 
-    /** The nodes that should run an agent. */
-    private final Set<Node> started = new TreeSet<>(Comparator.comparing(Node::name));
+    /** The nodes that should run an agent, and its release. */
+    private final Map<Node, Release> started = new TreeMap<>(Comparator.comparing(Node::name));
 
     /** @param strict whether it counts how often a virtual IP moved, and how long it was away */
     Replacement(Cluster cluster, String profile, boolean strict, Security security, Watch watch, Report report) {
@@ -148,11 +149,12 @@ final class Replacement {
     }
 
     private void stop(Node node) {
-        started.remove(node);
+        boolean former = !Release.current().equals(started.remove(node));
         cluster.terminate(node);
         OptionalInt code = cluster.awaitEnd(node, READY);
-        // 0.5.0 exits with 1 if definitions reach a spare while it stops. It has released its VIPs by then.
-        if (cluster.agent(node).output().contains("dev.quorumvip.agent.status.DefinitionsFeed.learn")) {
+        // 0.5.0 exits with 1 if definitions reach it while it stops. It has released its VIPs by then.
+        if (former
+                && cluster.agent(node).output().contains("at dev.quorumvip.agent.linux.nftables.TableKeeper.keep(")) {
             report.say("the former release's agent on %s failed while it stopped, which is its known fault", node);
         } else if (code.orElse(-1) != 0) {
             report.trouble("the agent on " + node + " was to stop, and ended with " + code);
@@ -255,7 +257,7 @@ final class Replacement {
     }
 
     AgentProcess start(Node node, Release release, StartOptions options) {
-        started.add(node);
+        started.put(node, release);
         cluster.install(node, release.launcher());
         return cluster.start(
                 node,
@@ -266,7 +268,7 @@ final class Replacement {
 
     /** Until each agent has been ready. On a busy machine leases expire, and all four are seldom ready at once. */
     private void awaitReady() {
-        List<Node> missing = new ArrayList<>(started);
+        List<Node> missing = new ArrayList<>(started.keySet());
         boolean all = Cluster.await(READY, () -> {
             missing.removeIf(node -> cluster.rest(node).ready());
             return missing.isEmpty();
@@ -278,7 +280,7 @@ final class Replacement {
 
     /** Three vote: until then the death of one may leave no majority. */
     private boolean threeVote() {
-        return started.stream()
+        return started.keySet().stream()
                 .map(cluster::rest)
                 .allMatch(rest -> rest.voters().size() == 3 && rest.metric("quorumvip_voters_settling", "") == 0);
     }
@@ -328,7 +330,7 @@ final class Replacement {
                 }
             }
         }
-        started.stream()
+        started.keySet().stream()
                 .filter(node -> !cluster.runs(node))
                 .forEach(node -> report.trouble("the agent on " + node + " ended by itself; see " + cluster.log(node)));
     }

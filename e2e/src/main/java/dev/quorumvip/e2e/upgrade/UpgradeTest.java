@@ -1,7 +1,6 @@
 package dev.quorumvip.e2e.upgrade;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
 import java.nio.file.Files;
@@ -58,8 +57,7 @@ public final class UpgradeTest implements Callable<Integer> {
         Report report = new Report(System.out);
         report.say("logs in %s%s", place, directory == null ? ", kept if this fails" : "");
         Release before = new Release(formerName, former);
-        Release now =
-                new Release("this one", Launcher.path().resolveSibling("..").normalize());
+        Release now = Release.current();
         try (TestNetwork network = TestNetwork.create(NODES);
                 Cluster cluster = Cluster.on(network, place);
                 Watch watch = new Watch(network, UpgradeRun.VIPS)) {
