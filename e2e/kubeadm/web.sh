@@ -84,11 +84,11 @@ hears_nothing_from() {
 # a node that then dies costs 150 ms. Shorter timeouts would count a busy machine's responses as lost.
 watch_web() {
     local name=${2:-customer}
+    # One curl sends all requests. A process for each would take a third of a core from the cluster.
     # shellcheck disable=SC2016
-    start "$name" ip netns exec "$CLIENT" bash -c 'while true; do
-        if curl --silent --fail --output /dev/null --connect-timeout 0.05 --max-time 0.15 "$0"; then echo "${EPOCHREALTIME//[.,]/}"; fi
-        sleep 0.01
-    done' "http://$1/"
+    start "$name" ip netns exec "$CLIENT" bash -c 'exec curl --silent --fail --output /dev/null --rate 50/s --header "Connection: close" \
+        --connect-timeout 0.05 --max-time 0.15 --write-out "%{stderr}%{exitcode}\n" "$0" \
+        2> >(while read -r code; do [[ $code != 0 ]] || echo "${EPOCHREALTIME//[.,]/}"; done)' "http://$1/?[1-1000000]"
     wait_until 10 "$1 answers the client" test -s "$RUN/log/$name.log"
 }
 
