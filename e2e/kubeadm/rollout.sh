@@ -5,8 +5,9 @@ ROLLOUT_LOCAL_IP=$SUBNET.80
 ROLLOUT_CLUSTER_IP=$SUBNET.81
 # How much longer the outage with Local may be, in milliseconds.
 PROMISED_LOCAL_EXTRA=500
-# The number of other Local Services in the second measurement.
-ROLLOUT_SERVICES=${ROLLOUT_SERVICES:-200}
+# The number of other Local Services in the second measurement. All machines share the host's cores, and the checks of 200
+# Services alone take more than half of two slow ones. Any further load then makes checks time out, which adds more.
+ROLLOUT_SERVICES=${ROLLOUT_SERVICES:-$(($(nproc) < 4 ? 100 : 200))}
 ROLLOUTS=3
 
 compare_rollouts() {
@@ -79,6 +80,15 @@ all_services_have_addresses() {
     services=$(kube get services -l part=rollout) && [[ $services != *"<pending>"* ]]
 }
 
+# Waits until the cores are a fifth idle, so that a rollout does not pay for the previous step. Gives up after a minute.
+await_idle_cpu() {
+    local _
+    for _ in {1..30}; do
+        (($(vmstat 2 2 | awk 'END { print $15 }') < 20)) || return 0
+    done
+    say "the cores are still busy"
+}
+
 no_rollout_services() {
     local services
     services=$(kube get services -l part=rollout -o name) && [[ -z $services ]]
@@ -88,6 +98,7 @@ no_rollout_services() {
 measure_rollouts() {
     local i former with_local with_cluster
     for ((i = 1; i <= ROLLOUTS; i++)); do
+        await_idle_cpu
         former=$(holders "$ROLLOUT_LOCAL_IP")
         watch_web "$ROLLOUT_LOCAL_IP" local-client
         watch_web "$ROLLOUT_CLUSTER_IP" cluster-client

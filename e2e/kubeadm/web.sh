@@ -13,6 +13,8 @@ start_web_servers() {
 printf 'Content-Type: text/plain\n\n%s %s\n' "$MACHINE" "$REMOTE_ADDR"
 PROGRAM
     chmod 755 "$tree/www/cgi-bin/index.cgi"
+    # For frequent requests. A file costs less CPU time than the program.
+    install -m 644 /dev/null "$tree/www/alive"
     start web-elsewhere ip netns exec "$CLIENT" env MACHINE=elsewhere "$tree/bin/busybox" httpd -f -p 0.0.0.0:80 -h "$tree/www"
     make_image "$tree" localhost/web:1 '"User":"65534:65534","Entrypoint":["/bin/busybox","httpd","-f","-p","0.0.0.0:8080","-h","/www"]'
     load_image "$RUN/web.tar"
@@ -88,7 +90,7 @@ watch_web() {
     # shellcheck disable=SC2016
     start "$name" ip netns exec "$CLIENT" bash -c 'exec curl --silent --fail --output /dev/null --rate 50/s --header "Connection: close" \
         --connect-timeout 0.05 --max-time 0.15 --write-out "%{stderr}%{exitcode}\n" "$0" \
-        2> >(while read -r code; do [[ $code != 0 ]] || echo "${EPOCHREALTIME//[.,]/}"; done)' "http://$1/?[1-1000000]"
+        2> >(while read -r code; do [[ $code != 0 ]] || echo "${EPOCHREALTIME//[.,]/}"; done)' "http://$1/alive?[1-1000000]"
     wait_until 10 "$1 answers the client" test -s "$RUN/log/$name.log"
 }
 
