@@ -4,6 +4,7 @@ import static dev.quorumvip.agent.raft.LeaderRequests.CHANGES_NOTHING;
 import static dev.quorumvip.agent.raft.LeaderRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
@@ -11,6 +12,7 @@ import dev.quorumvip.agent.raft.workaround.PeerReplies;
 import dev.quorumvip.agent.raft.workaround.RatisPatches;
 import dev.quorumvip.agent.runtime.DiskLatency;
 import dev.quorumvip.agent.storage.TinyFileSystem;
+import java.io.File;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
@@ -44,6 +46,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -207,6 +210,26 @@ class RatisBugsTest {
             });
 
             assertThat(synced).isNotEmpty().doesNotContain(directory.resolve("stock/current"));
+        }
+    }
+
+    /** The test holds the lock under which a request with a higher term writes the vote. */
+    @Test
+    void writesACandidatesVoteWithoutTheLock() throws Exception {
+        try (TestPeer peer = TestPeer.founder(1, directory)) {
+            RaftServer.Division division = peer.consensus.localPeer().division();
+            File vote = new File(division.getRaftStorage().getStorageDir().getCurrentDir(), "raft-meta");
+            TestPeer.leaderOf(peer).consensus.stepDown();
+            TestPeer.eventually("it follows", division.getInfo()::isFollower);
+
+            synchronized (division) {
+                String nextTerm = "term=" + (division.getInfo().getCurrentTerm() + 1) + "\n";
+                assertThat(contentOf(vote)).doesNotContain(nextTerm);
+
+                new RaftTimeouts(division).startElectionIfAlone();
+
+                TestPeer.eventually("its vote is written", () -> contentOf(vote).contains(nextTerm));
+            }
         }
     }
 
