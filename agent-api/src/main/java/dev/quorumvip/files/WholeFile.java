@@ -1,7 +1,8 @@
 package dev.quorumvip.files;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,13 @@ public final class WholeFile {
     private static final String PRIVATE = "rw-------";
 
     private WholeFile() {}
+
+    /** Content that is too large to keep in memory. */
+    @FunctionalInterface
+    public interface Content {
+        /** Must not close the stream. */
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     /** Sets the owner and mode of a new file, before it gets its name. Until then, only its creator can read it. */
     @FunctionalInterface
@@ -62,7 +70,12 @@ public final class WholeFile {
 
     private static void write(Path file, byte[] content, String firstMode, Access access) throws IOException {
         // Programs that watch a directory, such as the kubelet, ignore names that begin with a dot.
-        replace(file, file.resolveSibling("." + file.getFileName() + ".tmp"), content, firstMode, access);
+        replace(
+                file,
+                file.resolveSibling("." + file.getFileName() + ".tmp"),
+                out -> out.write(content),
+                firstMode,
+                access);
         sync(file.resolveSibling("."));
     }
 
@@ -76,10 +89,15 @@ public final class WholeFile {
      * can bring the old content back.
      */
     public static void replace(Path file, byte[] content) throws IOException {
+        replace(file, out -> out.write(content));
+    }
+
+    /** Like {@link #replace(Path, byte[])}, with content that is streamed. */
+    public static void replace(Path file, Content content) throws IOException {
         replace(file, temporary(file), content, PRIVATE, unchanged -> {});
     }
 
-    private static void replace(Path file, Path temporary, byte[] content, String firstMode, Access access)
+    private static void replace(Path file, Path temporary, Content content, String firstMode, Access access)
             throws IOException {
         // Creates a new file each time. After a failed fsync, Linux may discard the written pages of a file, and report
         // success for the next fsync.
@@ -88,10 +106,7 @@ public final class WholeFile {
                 temporary,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(firstMode)))) {
-            ByteBuffer buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
+            content.writeTo(Channels.newOutputStream(channel));
             access.grant(Files.getFileAttributeView(temporary, PosixFileAttributeView.class));
             channel.force(true);
         } catch (IOException e) {

@@ -155,7 +155,7 @@ final class LogStateMachine extends BaseStateMachine {
             throw new IOException("this replica has applied an uncommitted entry");
         }
         try {
-            return snapshots.write(at, LogCodec.encodeSnapshot(newest.state()))
+            return snapshots.write(at, out -> LogCodec.writeSnapshot(newest.state(), out))
                     ? at.getIndex()
                     : RaftLog.INVALID_LOG_INDEX;
         } catch (IOException e) {

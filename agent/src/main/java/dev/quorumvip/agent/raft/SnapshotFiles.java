@@ -94,10 +94,10 @@ final class SnapshotFiles {
     }
 
     /** @return false if the disk is full or read-only; the log still has the entries then */
-    boolean write(TermIndex at, byte[] bytes) throws IOException {
+    boolean write(TermIndex at, WholeFile.Content state) throws IOException {
         File file = storage.getSnapshotFile(at.getTerm(), at.getIndex());
         try {
-            write(file, at, bytes);
+            write(file, at, state);
             skipped = false;
         } catch (IOException e) {
             if (WriteObstacle.of(file.toPath(), e).isEmpty()) {
@@ -113,8 +113,8 @@ final class SnapshotFiles {
         return !skipped;
     }
 
-    private void write(File file, TermIndex at, byte[] bytes) throws IOException {
-        WholeFile.replace(file.toPath(), bytes);
+    private void write(File file, TermIndex at, WholeFile.Content state) throws IOException {
+        WholeFile.replace(file.toPath(), state);
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(file);
         // Not by Ratis, which would leave an empty file on a full disk.
         WholeFile.replace(

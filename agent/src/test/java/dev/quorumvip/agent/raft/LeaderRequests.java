@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.testkit.Snapshots;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -81,8 +82,8 @@ final class LeaderRequests {
     /** A snapshot of the founded cluster, in one piece. Like every piece, it names the leader's newest group. */
     InstallSnapshotRequestProto snapshot(long term, TermIndexProto last, LogEntryProto group)
             throws NoSuchAlgorithmException {
-        byte[] state = LogCodec.encodeSnapshot(
-                ClusterState.unfounded().apply(follower.found()).state());
+        byte[] state =
+                Snapshots.of(ClusterState.unfounded().apply(follower.found()).state());
         FileChunkProto.Builder file = FileChunkProto.newBuilder()
                 .setFilename("sm/" + SimpleStateMachineStorage.getSnapshotFileName(last.getTerm(), last.getIndex()))
                 .setData(ByteString.copyFrom(state))

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,7 @@ public final class StrictJson {
                 .withCoercionConfigDefaults(coercions -> Stream.of(CoercionInputShape.values())
                         .forEach(shape -> coercions.setCoercion(shape, CoercionAction.Fail)))
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
@@ -102,6 +105,11 @@ public final class StrictJson {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot be written as JSON: " + value, e);
         }
+    }
+
+    /** Writes the value in UTF-8, and leaves the stream open. */
+    public void write(Object value, OutputStream out) throws IOException {
+        mapper.writeValue(out, value);
     }
 
     private static WrongJsonException refusal(IOException failure) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import dev.quorumvip.agent.model.json.WrongJsonException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -82,9 +84,9 @@ public final class LogCodec {
         return decode(bytes, Answer.class, "answer").outcomes();
     }
 
-    /** The whole state. */
-    public static byte[] encodeSnapshot(ClusterState state) {
-        return StoredJson.JSON.write(new Snapshot(VERSION, state));
+    /** Writes the whole state, for whose encoded copy the heap may have no room. */
+    public static void writeSnapshot(ClusterState state, OutputStream out) throws IOException {
+        StoredJson.JSON.write(new Snapshot(VERSION, state), out);
     }
 
     /** The whole state. */

@@ -9,7 +9,7 @@ import java.util.Map;
 final class SharedReads {
     private final SharedAnswers<Response> responses = new SharedAnswers<>();
 
-    /** Whether the last response, which may still be in memory, leaves no room for the next one and its copy. */
+    /** Whether an earlier response, which may still be in memory, leaves no room for the next one and its copy. */
     private volatile boolean huge;
 
     /** Adds a route whose JSON does not depend on the request. */
@@ -19,7 +19,7 @@ final class SharedReads {
 
     private Response json(Object value) {
         byte[] body = huge ? Json.bytesInPlace(value) : Json.bytes(value);
-        huge = body.length > HttpLimits.UNREAD_BYTES / 2;
+        huge |= body.length > HttpLimits.UNREAD_BYTES / 2;
         return new Response(200, "application/json", Map.of(), body);
     }
 

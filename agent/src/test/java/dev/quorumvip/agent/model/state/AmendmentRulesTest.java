@@ -16,6 +16,7 @@ import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.testkit.Snapshots;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,7 @@ class AmendmentRulesTest {
         script.accepts(assign("a", 1, 1), new Command.RecordClaim("a", GRANT), define("a", ONE, TWO));
 
         assertThat(assignment(script).revoked()).isTrue();
-        assertThat(new String(LogCodec.encodeSnapshot(script.state), UTF_8)).doesNotContain("amendment", "added");
+        assertThat(new String(Snapshots.of(script.state), UTF_8)).doesNotContain("amendment", "added");
 
         Script narrowed = Script.atLevel(2)
                 .accepts(open(1, 1), set("a", "192.0.2.1/24"), assign("a", 1, 1), set("a", "192.0.2.1/32"));
@@ -124,7 +125,7 @@ class AmendmentRulesTest {
     void snapshotsHaveUnconfirmedAmendments() throws Exception {
         ClusterState state = held(ONE, TWO).accepts(define("a", ONE, THREE)).state;
 
-        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(Snapshots.of(state))).isEqualTo(state);
     }
 
     @Test

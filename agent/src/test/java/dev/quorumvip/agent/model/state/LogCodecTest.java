@@ -20,6 +20,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Owner;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.testkit.Snapshots;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -253,7 +254,7 @@ class LogCodecTest {
                 .state();
         assertThat(UnitClaims.of(state).listings()).hasSize(1);
         assertThat(UnitClaims.of(state).claims()).hasSize(1);
-        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(Snapshots.of(state))).isEqualTo(state);
     }
 
     private static List<Command> founding() {
@@ -282,7 +283,7 @@ class LogCodecTest {
         for (Command command : founding()) {
             state = state.apply(command).state();
             assertThat(state.founding().isEmpty()).isEqualTo(command instanceof Command.EndFounding);
-            assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+            assertThat(LogCodec.decodeSnapshot(Snapshots.of(state))).isEqualTo(state);
         }
     }
 
@@ -351,13 +352,13 @@ class LogCodecTest {
             state = state.apply(command).state();
         }
         assertThat(state.member(TWO).orElseThrow().name()).isEqualTo(name);
-        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(Snapshots.of(state))).isEqualTo(state);
     }
 
     @ParameterizedTest
     @MethodSource("states")
     void snapshotComesBackAsItWas(ClusterState state) throws Exception {
-        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(Snapshots.of(state))).isEqualTo(state);
     }
 
     @Test
@@ -369,8 +370,7 @@ class LogCodecTest {
 
         JsonMapper plain = new JsonMapper();
         assertThat(plain.readTree(LogCodec.encodeEntry(commands()))).isEqualTo(plain.readTree(golden("entry-v1.json")));
-        assertThat(plain.readTree(LogCodec.encodeSnapshot(state())))
-                .isEqualTo(plain.readTree(golden("snapshot-v1.json")));
+        assertThat(plain.readTree(Snapshots.of(state()))).isEqualTo(plain.readTree(golden("snapshot-v1.json")));
     }
 
     @Test
@@ -378,12 +378,9 @@ class LogCodecTest {
         ClusterState raised =
                 state().apply(new Command.RaiseLevel(new FeatureLevel(2))).state();
         JsonMapper plain = new JsonMapper();
-        assertThat(plain.readTree(LogCodec.encodeSnapshot(raised))
-                        .at("/state/raisedLevel")
-                        .intValue())
+        assertThat(plain.readTree(Snapshots.of(raised)).at("/state/raisedLevel").intValue())
                 .isEqualTo(2);
-        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(raised)).level())
-                .isEqualTo(new FeatureLevel(2));
+        assertThat(LogCodec.decodeSnapshot(Snapshots.of(raised)).level()).isEqualTo(new FeatureLevel(2));
     }
 
     private static byte[] golden(String name) throws Exception {
@@ -460,7 +457,7 @@ class LogCodecTest {
 
     @Test
     void fieldThatIsMissingInASnapshotIsNotTakenForEmpty() throws Exception {
-        String snapshot = new String(LogCodec.encodeSnapshot(state()), UTF_8);
+        String snapshot = new String(Snapshots.of(state()), UTF_8);
         for (String field : List.of("\"settling\"", "\"removed\"", "\"lastGrant\"", "\"unassignedBecause\"")) {
             assertThat(snapshot).contains(field);
             assertThatThrownBy(() -> LogCodec.decodeSnapshot(
@@ -475,7 +472,7 @@ class LogCodecTest {
     void damagedBytesNeverGiveAnythingButTheirOwnException(long seed) {
         Random random = new Random(seed);
         byte[] entry = LogCodec.encodeEntry(commands());
-        byte[] snapshot = LogCodec.encodeSnapshot(state());
+        byte[] snapshot = Snapshots.of(state());
         int refused = 0;
         for (int round = 0; round < 2_000; round++) {
             byte[] damaged = damage((round % 2 == 0 ? entry : snapshot).clone(), random);

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -9,13 +10,19 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.testkit.Snapshots;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.files.WholeFile;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StateSizeTest {
     private static final long PLAIN = 8_192;
@@ -41,7 +48,7 @@ class StateSizeTest {
     void anOverfullStateOpensAndCanBeChangedAndReduced() throws UnknownEntryException {
         state = state.apply(new Command.Transaction(List.of(set(1), set(2), set(3))))
                 .state();
-        state = LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state));
+        state = LogCodec.decodeSnapshot(Snapshots.of(state));
 
         assertThat(apply(set(4), PLAIN).accepted()).isFalse();
         assertThat(apply(new Command.SetVip("v1", set(1).definition().paused(true)), PLAIN)
@@ -49,6 +56,25 @@ class StateSizeTest {
                 .isTrue();
         assertThat(apply(new Command.DeleteVip("v2"), PLAIN).accepted()).isTrue();
         assertThat(StateSize.of(state)).isEqualTo(2 * PLAIN);
+    }
+
+    /** An overfull state leaves no room for its snapshot beside a status and the replay of earlier entries. */
+    @Test
+    void aSnapshotIsNotBuiltInMemory(@TempDir Path directory) throws IOException {
+        String text = "x".repeat(1 << 20);
+        state = state.apply(new Command.LabelMember(new NodeId(1), new TreeMap<>(Map.of("a", text))))
+                .state();
+        Path file = directory.resolve("snapshot");
+        WholeFile.Content snapshot = out -> LogCodec.writeSnapshot(state, out);
+        // The first one also loads classes.
+        WholeFile.replace(file, snapshot);
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        WholeFile.replace(file, snapshot);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isBetween(1L, text.length() / 4L);
+        assertThat(Files.readAllBytes(file)).isEqualTo(Snapshots.of(state)).hasSizeGreaterThan(text.length());
     }
 
     @Test
