@@ -99,7 +99,8 @@ class HostGuidesIT {
 
         awaitPrinted(a, "quorumvip vip list", "HELD");
         awaitPrinted(a, "ip address", VIP.replace("/24", "/32"));
-        awaitPrinted(a, "journalctl --unit quorumvip --identifier quorumvip --identifier root", "master");
+        // The journal always knows the sender's user, but not the unit of a process that has already exited.
+        awaitPrinted(a, "journalctl --output cat _UID=$(id --user quorumvip) MESSAGE=master", "master");
         assertThat(b.run("ip address")).doesNotContain(VIP.replace("/24", "/"));
 
         type(a, guide.quoted("vip delete").replace("NAME", "web"));
