@@ -312,7 +312,7 @@ class RatisConsensusTest {
         for (int i = 1; i <= 25; i++) {
             one.propose(vip("v" + i, i));
         }
-        eventually("a quiet log gets a snapshot", () -> hasSnapshot(dir(1)));
+        eventually("a quiet log gets a snapshot", one::hasSnapshot);
         one.close();
 
         TestPeer again = opened(again(one, dir(1)));
@@ -323,14 +323,6 @@ class RatisConsensusTest {
                 .as("nothing is missing")
                 .isEqualTo(-1);
         assertThat(earlier).isEqualTo(one.steps);
-    }
-
-    private static boolean hasSnapshot(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+\\.md5"));
-        } catch (IOException | UncheckedIOException e) {
-            return false; // files come and go
-        }
     }
 
     @TestConcurrently

@@ -529,10 +529,7 @@ class RatisStorageTest {
         for (int i = 1; i <= 25; i++) {
             one.propose(new Command.SetVip("v" + i, VipDefinition.of(VipAddress.parse("192.0.2." + i + "/24"))));
         }
-        TestPeer.eventually(
-                "a quiet log gets a snapshot",
-                () -> Files.isDirectory(snapshots(home))
-                        && !files(snapshots(home)).isEmpty());
+        TestPeer.eventually("a quiet log gets a snapshot", one::hasSnapshot);
         return one;
     }
 

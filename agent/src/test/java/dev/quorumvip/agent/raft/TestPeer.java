@@ -202,6 +202,11 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 new TestPeer(id, directory, member(1), start, new TreeMap<>(), TIMING, PortSecurity.none(), disk));
     }
 
+    /** Whether a snapshot is complete, so that a leader would send it. Its files appear earlier. */
+    boolean hasSnapshot() {
+        return consensus.localPeer().division().getStateMachine().getLatestSnapshot() != null;
+    }
+
     /** Takes a snapshot of all that is applied. */
     void takeSnapshot() throws IOException {
         LocalPeer local = consensus.localPeer();
