@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.protocol.DiskGeneration;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.testkit.NoLogging;
 import java.time.Duration;
 import java.util.List;
@@ -153,6 +155,28 @@ class RollbackSimulationTest {
 
         awaitRepair(cluster, cluster.world.machines().getLast());
         assertThat(cluster.groups).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 80, 120, 160, 200, 240, 280})
+    void aFailoverIsWrittenBeforeItsGeneration(int phaseMillis) {
+        AdministeredCluster cluster = AdministeredCluster.of(3).form();
+        SimulatedMachine voter = cluster.world.machines().getFirst();
+        SimulatedMachine holder = cluster.world.machines().getLast();
+        move(cluster, holder);
+        cluster.world.time.pass(Duration.ofSeconds(30).plusMillis(phaseMillis));
+        PromisedRecord promised = voter.disk.promised;
+        List<DiskGeneration> history = voter.disk.generations.history();
+
+        holder.kill();
+
+        assertThat(cluster.await(() -> !voter.disk.promised.equals(promised), Duration.ofMillis(1), MOMENT))
+                .as("the holder's session is closed")
+                .isTrue();
+        cluster.world.time.pass(Duration.ofMillis(90));
+        assertThat(voter.disk.generations.history()).isEqualTo(history);
+        cluster.world.time.pass(Duration.ofMillis(600));
+        assertThat(voter.disk.generations.history()).isNotEqualTo(history);
     }
 
     @Test

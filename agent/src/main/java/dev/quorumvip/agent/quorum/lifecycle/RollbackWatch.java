@@ -46,6 +46,9 @@ final class RollbackWatch {
     /** The interval between requests, and the shortest one between two generations. */
     private static final Duration TICK = Duration.ofMillis(250);
 
+    /** How long a change has the disk to itself. It may begin a failover, whose syncs a generation would delay. */
+    private static final Duration HEAD_START = Duration.ofMillis(100);
+
     /** How long a stopping agent waits for its last generation to be written. */
     private static final Duration LAST_WRITE = Duration.ofSeconds(1);
 
@@ -139,7 +142,11 @@ final class RollbackWatch {
         }
         if (!saving) {
             saving = true;
-            save(() -> saving = false);
+            if (progress().equals(recorded)) {
+                generations.save(() -> saving = false);
+            } else {
+                loop.after(HEAD_START, this::saveChange);
+            }
         }
         announce();
         if (!votersUnknown.isEmpty()) {
@@ -188,14 +195,24 @@ final class RollbackWatch {
         gate.holdFor(peer);
     }
 
-    private void save(Runnable then) {
-        Optional<Progress> now = node.cluster()
+    private Optional<Progress> progress() {
+        return node.cluster()
                 .filter(member -> member.level().covers(FeatureLevel.SIXTH))
                 .map(member -> new Progress(
                         parts.consensus().applied().index(),
                         member.session().epoch(),
                         node.raftIncarnation(),
                         parts.leaseVoter().table().record()));
+    }
+
+    private void saveChange() {
+        if (!node.isRemoved()) {
+            save(() -> saving = false);
+        }
+    }
+
+    private void save(Runnable then) {
+        Optional<Progress> now = progress();
         if (now.isEmpty() || now.equals(recorded)) {
             generations.save(then);
             return;
