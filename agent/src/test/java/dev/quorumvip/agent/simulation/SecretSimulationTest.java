@@ -156,16 +156,20 @@ class SecretSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void machinesThatWereResetOrWipedFoundAClusterWithANewSecret(int reset) {
-        create(3, 3, 1);
-        admit(0, 1, 2);
-        List<Integer> former = cluster.secrets.of(machine(0));
-        machines().subList(0, reset).forEach(cluster::reset);
-        machines().subList(reset, 3).forEach(machine -> machine.wipe(cluster.world.newNode()));
+        forEachSeed(seed -> {
+            create(3, 3, seed);
+            admit(0, 1, 2);
+            List<Integer> former = cluster.secrets.of(machine(0));
+            machines().subList(0, reset).forEach(cluster::reset);
+            machines().subList(reset, 3).forEach(machine -> machine.wipe(cluster.world.newNode()));
+            // A node that gets a late datagram of the former cluster asks to join it, and must not found another.
+            pass(Duration.ofSeconds(1));
 
-        admit(0, 1, 2);
+            admit(0, 1, 2);
 
-        expectOneSecret();
-        assertThat(cluster.secrets.of(machine(0))).isNotEqualTo(former);
+            expectOneSecret();
+            assertThat(cluster.secrets.of(machine(0))).isNotEqualTo(former);
+        });
     }
 
     @Test
@@ -196,18 +200,21 @@ class SecretSimulationTest {
 
     @Test
     void theNextMakerTakesTheSecretThatItsPredecessorHasLeft() {
-        migrateAfterAnEarlierMaker(Sabotage.NONE);
-        expectOneSecret();
+        // With about one seed of 14, the maker starts from a snapshot in which it is the only member.
+        forSeeds(50, seed -> {
+            migrateAfterAnEarlierMaker(seed, Sabotage.NONE);
+            expectOneSecret();
+        });
     }
 
     @Test
     void aMakerThatOverlooksAnEarlierSecretIsFound() {
-        migrateAfterAnEarlierMaker(Sabotage.EARLIER_SECRET_IS_CONCEALED);
+        migrateAfterAnEarlierMaker(1, Sabotage.EARLIER_SECRET_IS_CONCEALED);
         assertThatThrownBy(this::expectOneSecret).isInstanceOf(NotInPlaceError.class);
     }
 
-    private void migrateAfterAnEarlierMaker(Sabotage sabotage) {
-        startWithoutSecret(3, 1);
+    private void migrateAfterAnEarlierMaker(long seed, Sabotage sabotage) {
+        startWithoutSecret(3, seed);
         cluster.secrets.sabotage = sabotage;
         machines().stream().max(Comparator.comparing(machine -> machine.node)).orElseThrow().disk.secrets =
                 List.of(77, SimulatedSecrets.NONE);
@@ -320,7 +327,11 @@ class SecretSimulationTest {
     }
 
     private static void forEachSeed(LongConsumer run) {
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> {
+        forSeeds(SEEDS, run);
+    }
+
+    private static void forSeeds(long seeds, LongConsumer run) {
+        LongStream.rangeClosed(1, seeds).forEach(seed -> {
             try {
                 run.accept(seed);
             } catch (AssertionError e) {

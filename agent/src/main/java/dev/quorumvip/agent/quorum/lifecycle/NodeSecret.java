@@ -78,7 +78,7 @@ public final class NodeSecret {
     void admitted(RunningMember member) {
         desk = new SecretDesk(parts.self(), parts.loop(), parts.wallClock(), parts.consensus(), member::newestState);
         desk.watch();
-        migration = new SecretMigration(parts.self(), parts.loop(), host, member::newestState);
+        migration = new SecretMigration(parts.self(), parts.loop(), host, member::newestState, member.session()::epoch);
         migration.run();
     }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The member with the lowest id is the <i>maker</i>, which the others ask for the secret. An earlier maker may have left one
  * behind, so the maker first asks all members. It generates a secret only if each answers that it has none, which a member does
- * only to the node that it takes for the maker.
+ * only to the node that it takes for the maker. After a start, the maker's state may be an old snapshot that lacks members. So it
+ * generates nothing until the state has the session of this process.
  */
 public final class SecretMigration {
 
@@ -33,13 +35,19 @@ public final class SecretMigration {
     private final AgentLoop loop;
     private final SecretHost host;
     private final Supplier<ClusterState> newest;
+    private final LongSupplier epoch;
 
-    /** @param newest the newest state that this member knows */
-    public SecretMigration(NodeId self, AgentLoop loop, SecretHost host, Supplier<ClusterState> newest) {
+    /**
+     * @param newest the newest state that this member knows
+     * @param epoch the epoch of this process's session
+     */
+    public SecretMigration(
+            NodeId self, AgentLoop loop, SecretHost host, Supplier<ClusterState> newest, LongSupplier epoch) {
         this.self = self;
         this.loop = loop;
         this.host = host;
         this.newest = newest;
+        this.epoch = epoch;
     }
 
     /** Runs until this member has a secret. */
@@ -71,6 +79,7 @@ public final class SecretMigration {
 
     private void conclude(ClusterState asked, List<SecretHost.Reply> replies) {
         boolean nobodyHasOne = isMaker(self, asked)
+                && hasOwnSession(asked)
                 && newest.get().members().keySet().equals(asked.members().keySet())
                 && replies.stream().allMatch(reply -> reply.answer() == SecretAnswer.HAS_NONE);
         replies.stream()
@@ -82,6 +91,12 @@ public final class SecretMigration {
                         secret -> secret.introduce(() -> LOG.info("the cluster now has a secret: "
                                 + "further machines need a token from 'quorumvip members add'")),
                         () -> loop.after(ROUND, this::run));
+    }
+
+    private boolean hasOwnSession(ClusterState state) {
+        return state.member(self)
+                .filter(own -> own.open() && own.lastEpoch() == epoch.getAsLong())
+                .isPresent();
     }
 
     private static boolean isMaker(NodeId node, ClusterState state) {
