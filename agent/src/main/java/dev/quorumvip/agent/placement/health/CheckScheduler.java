@@ -40,7 +40,8 @@ import java.util.random.RandomGenerator;
  *   <li>After {@link #expedite}, a check runs more often for a few seconds. Its thresholds stay the same.
  *   <li>The number of concurrent runs is limited. Checks that keep timing out have a limit of their own, so that they delay
  *       no others. The timeout of a queued run begins when the run starts.
- *   <li>The first runs of new checks are staggered over at most their interval, and stay staggered.
+ *   <li>The first runs of new checks are staggered over at most their interval, and stay staggered. Many checks run in
+ *       {@link CheckBatches}.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -282,7 +283,7 @@ public final class CheckScheduler {
         // The next run is due a whole number of intervals after this one was due, even if this one is late. This keeps
         // different checks staggered.
         long missed = (now.nanos() - watch.dueNanos) / interval;
-        schedule(watch, watch.dueNanos + (missed + 1) * interval);
+        schedule(watch, CheckBatches.align(watch.dueNanos + (missed + 1) * interval, watch.check, watches.size()));
         CheckRun active = activeRuns.get(watch.check);
         if (active == null) {
             await(watch);

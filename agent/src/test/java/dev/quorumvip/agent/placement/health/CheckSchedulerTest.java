@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckSchedulerTest {
@@ -158,32 +160,73 @@ class CheckSchedulerTest {
     @ValueSource(longs = {1, 2, 3})
     void spreadsChecksThatStartTogether(long seed) {
         SchedulerBench spread = new SchedulerBench(new Random(seed));
-        List<HealthCheck> checks = IntStream.range(0, 1_000)
-                .<HealthCheck>mapToObj(i -> TestChecks.tcp("check" + i, EACH_SECOND))
-                .toList();
-        checks.forEach(c -> spread.answers.put(c, BAD));
-        Map<String, List<HealthCheck>> vips = new HashMap<>();
-        checks.forEach(c -> vips.put(c.name(), List.of(c)));
-        spread.update(vips);
-        spread.advance(Duration.ofSeconds(3).minusNanos(1));
+        runFailing(spread, 1_000, i -> TestChecks.tcp("check" + i, EACH_SECOND));
 
         Map<Long, Integer> inTenMillis = new HashMap<>();
-        spread.begun.values().forEach(times -> {
-            assertThat(times).hasSize(3);
-            assertThat(times.get(1).minus(times.get(0))).isEqualTo(SECOND);
-            assertThat(times.get(2).minus(times.get(1))).isEqualTo(SECOND);
-            inTenMillis.merge(times.getFirst().toMillis() / 10, 1, Integer::sum);
-        });
+        spread.begun
+                .values()
+                .forEach(times -> inTenMillis.merge(times.getFirst().toMillis() / 10, 1, Integer::sum));
         assertThat(inTenMillis).hasSizeGreaterThan(90);
         assertThat(inTenMillis.values()).allMatch(runs -> runs < 40);
+        Map<Duration, Long> batches = lastRuns(spread);
+        assertThat(batches).hasSize(40);
+        assertThat(batches.values()).allMatch(runs -> runs < 50);
 
         // After a pause of the process, all are due immediately. After that they are spread as before.
         spread.begun.clear();
         spread.jump(Duration.ofMinutes(1));
         spread.advance(SECOND);
         spread.begun.values().forEach(times -> assertThat(times).hasSize(2));
-        assertThat(spread.begun.values().stream().map(List::getLast).distinct().count())
-                .isGreaterThan(900);
+        assertThat(lastRuns(spread).values()).containsExactlyInAnyOrderElementsOf(batches.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, 200", "128, 200", "129, 100", "257, 50", "1000, 25"})
+    void manyChecksMoveOnceToAnEarlierBatchAndThenKeepTheirInterval(int count, int gapMillis) {
+        SchedulerBench many = new SchedulerBench(new Random(1));
+        runFailing(many, count, i -> TestChecks.tcp("check" + i, EACH_SECOND));
+
+        Duration batch = lastRuns(many).keySet().iterator().next();
+        assertThat(many.begun.values()).hasSize(count).allSatisfy(times -> {
+            assertThat(times.get(1).minus(times.get(0))).isBetween(SECOND.minusMillis(gapMillis), SECOND);
+            assertThat(times.get(3).minus(times.get(2))).isEqualTo(SECOND);
+            assertThat(times.getLast().minus(batch).toNanos()
+                            % millis(gapMillis).toNanos())
+                    .isZero();
+        });
+    }
+
+    @Test
+    void fewChecksProgramsAndOtherIntervalsKeepTheirOwnTimes() {
+        CheckTiming odd = TestChecks.every(millis(1_100), 3, 2);
+        expectOwnTimes(CheckBatches.FROM_CHECKS - 1, i -> TestChecks.tcp("check" + i, EACH_SECOND));
+        expectOwnTimes(100, i -> TestChecks.exec(EACH_SECOND, "/bin/check" + i));
+        expectOwnTimes(100, i -> TestChecks.tcp("check" + i, odd));
+    }
+
+    private static void expectOwnTimes(int count, IntFunction<HealthCheck> checks) {
+        SchedulerBench apart = new SchedulerBench(new Random(1));
+        runFailing(apart, count, checks);
+        assertThat(apart.begun)
+                .hasSize(count)
+                .allSatisfy((each, times) -> assertThat(times.get(1).minus(times.get(0)))
+                        .isEqualTo(each.timing().interval()));
+    }
+
+    /** Runs checks for five seconds. They fail, because a first success would be confirmed by an early run. */
+    private static void runFailing(SchedulerBench on, int count, IntFunction<HealthCheck> checks) {
+        Map<String, List<HealthCheck>> vips = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            on.answers.put(checks.apply(i), BAD);
+            vips.put("vip" + i, List.of(checks.apply(i)));
+        }
+        on.update(vips);
+        on.advance(Duration.ofSeconds(5));
+    }
+
+    /** How many checks began their last run at each time. */
+    private static Map<Duration, Long> lastRuns(SchedulerBench of) {
+        return of.begun.values().stream().collect(Collectors.groupingBy(List::getLast, Collectors.counting()));
     }
 
     @Test
