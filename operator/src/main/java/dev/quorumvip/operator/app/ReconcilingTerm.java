@@ -150,6 +150,7 @@ final class ReconcilingTerm implements Term {
                 watch,
                 agents,
                 reconciler::virtualIps,
+                reconciler.movesUnderway(),
                 nodes::networkUnavailable,
                 services::wake,
                 poster,

@@ -13,6 +13,7 @@ import dev.quorumvip.operator.runtime.Reason;
 import dev.quorumvip.operator.service.plan.FreshAddresses;
 import dev.quorumvip.operator.service.plan.MovePlanner;
 import dev.quorumvip.operator.vip.ControlPlaneVips;
+import dev.quorumvip.operator.vip.MovesUnderway;
 import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,7 +21,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,25 +42,20 @@ public final class AddressMover extends Loop {
 
     private static final Duration TICK = Duration.ofMillis(500);
 
-    /** How long the view may take to show a move. A move that did not happen is requested again after this time. */
-    private static final Duration UNDERWAY = Duration.ofSeconds(5);
-
     /** Limits how many working addresses are interrupted at the same time. */
     private static final int SPREAD_PER_TICK = 2;
-
-    private record Requested(String to, long at) {}
 
     private final KubernetesClient client;
     private final QuorumWatch watch;
     private final AgentSwitchboard agents;
     private final Supplier<List<VirtualIP>> vips;
+    private final MovesUnderway underway;
     private final Supplier<Set<String>> withoutNetwork;
     private final Runnable networkChanged;
     private final EventPoster poster;
     private final BooleanSupplier mandate;
     private final InstantSource wall;
     private final FreshAddresses fresh = new FreshAddresses();
-    private final Map<String, Requested> underway = new HashMap<>();
     private Set<String> unavailable = Set.of();
 
     /**
@@ -76,6 +71,7 @@ public final class AddressMover extends Loop {
             QuorumWatch watch,
             AgentSwitchboard agents,
             Supplier<List<VirtualIP>> vips,
+            MovesUnderway underway,
             Supplier<Set<String>> withoutNetwork,
             Runnable networkChanged,
             EventPoster poster,
@@ -87,6 +83,7 @@ public final class AddressMover extends Loop {
         this.watch = watch;
         this.agents = agents;
         this.vips = vips;
+        this.underway = underway;
         this.withoutNetwork = withoutNetwork;
         this.networkChanged = networkChanged;
         this.poster = poster;
@@ -104,7 +101,6 @@ public final class AddressMover extends Loop {
         }
         QuorumView view = watch.view();
         Set<String> comingUp = fresh.of(view, wall.instant());
-        underway.values().removeIf(requested -> nanos.getAsLong() - requested.at() > UNDERWAY.toNanos());
         if (view.confirmed() && mandate.getAsBoolean()) {
             watch.source().map(agents::to).ifPresent(agent -> move(view, comingUp, agent));
         }
@@ -129,8 +125,7 @@ public final class AddressMover extends Loop {
                 spreadable.add(name);
             }
         }
-        Map<String, String> destinations = new HashMap<>();
-        underway.forEach((vip, requested) -> destinations.put(vip, requested.to()));
+        Map<String, String> destinations = underway.destinations();
         List<MovePlanner.Move> moves = MovePlanner.plan(view, unavailable, ofServices, spreadable, destinations);
         int spread = 0;
         try {
@@ -144,7 +139,7 @@ public final class AddressMover extends Loop {
                 }
             }
             if (moves.isEmpty()) {
-                annotated.removeAll(underway.keySet());
+                annotated.removeAll(destinations.keySet());
                 annotated.forEach(this::decline);
             }
         } catch (KubernetesClientException e) {
@@ -154,9 +149,10 @@ public final class AddressMover extends Loop {
 
     private void request(MovePlanner.Move move, AgentApi agent) {
         progressed();
-        underway.put(move.vip(), new Requested(move.to(), nanos.getAsLong()));
         try {
-            agent.moveVip(move.vip(), move.to());
+            if (!underway.requestPlanned(agent, move.vip(), move.to())) {
+                return;
+            }
         } catch (AgentCallException e) {
             LOG.atWarn()
                     .addKeyValue("vip", move.vip())

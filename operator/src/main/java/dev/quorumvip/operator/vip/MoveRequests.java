@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>It first removes the annotation, and then asks the agents, only once. Otherwise the annotation could stay while
  * the API server is unavailable, and the VIP would be moved again, maybe back from a node to which it had failed over.
  */
-record MoveRequests(EventPoster poster, InstantSource wall) {
+record MoveRequests(MovesUnderway underway, EventPoster poster, InstantSource wall) {
     /** The value is the name of the node to which the VIP should move. */
     static final String ANNOTATION = "quorumvip.io/move-to";
 
@@ -56,7 +56,7 @@ record MoveRequests(EventPoster poster, InstantSource wall) {
 
     private void move(String name, String to, AgentApi agent) {
         try {
-            agent.moveVip(name, to);
+            underway.requestForUser(agent, name, to);
             tell(name, to, false, "HandoverRequested", "requested a move to " + to);
         } catch (AgentCallException e) {
             tell(

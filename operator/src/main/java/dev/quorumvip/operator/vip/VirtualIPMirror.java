@@ -65,7 +65,7 @@ public final class VirtualIPMirror extends Loop {
         this.watch = watch;
         this.agents = agents;
         this.cache = cache;
-        this.moves = new MoveRequests(poster, wall);
+        this.moves = new MoveRequests(cache.movesUnderway(), poster, wall);
         this.poster = poster;
         this.mayMove = mayMove;
         this.wall = wall;

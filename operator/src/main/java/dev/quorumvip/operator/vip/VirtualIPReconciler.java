@@ -134,7 +134,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         this.nanos = nanos;
         this.wall = wall;
         this.subnets = new SubnetWarnings(agents, poster, wall);
-        this.moves = new MoveRequests(poster, wall);
+        this.moves = new MoveRequests(new MovesUnderway(nanos), poster, wall);
         this.reconciled = Counter.builder("quorumvip.operator.reconciles")
                 .description("Reconciliations of VirtualIPs")
                 .register(metrics);
@@ -182,6 +182,11 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     /** All VirtualIPs; none until they have been read. */
     public List<VirtualIP> virtualIps() {
         return completeCache().map(all -> all.list().toList()).orElse(List.of());
+    }
+
+    /** The moves that users have just requested by annotation. The operator's own moves must go through it too. */
+    public MovesUnderway movesUnderway() {
+        return moves.underway();
     }
 
     /** The owners that VIPs can have, one for each VirtualIP; empty until all VirtualIPs have been read. */

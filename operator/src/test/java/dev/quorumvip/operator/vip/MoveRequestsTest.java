@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.Samples;
+import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.quorum.FakeAgents;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,12 +29,15 @@ class MoveRequestsTest {
     private KubernetesMockServer server;
     private KubernetesClient client;
     private final FakeAgents agents = new FakeAgents(3);
+    private final AtomicLong nanos = new AtomicLong();
+    private final MovesUnderway underway = new MovesUnderway(nanos::get);
     private MoveRequests moves;
     private VirtualIP asked;
 
     @BeforeEach
     void ask() {
         moves = new MoveRequests(
+                underway,
                 new EventPoster(
                         client, "test", () -> true, name -> Optional.empty(), System::nanoTime, InstantSource.system()),
                 InstantSource.system());
@@ -57,6 +64,42 @@ class MoveRequestsTest {
         carryOut();
         assertThat(agents.asked).containsExactly("move web to n2");
         assertThat(annotations()).isEqualTo(Map.of("other", "stays"));
+    }
+
+    @Test
+    void noPlannedMoveFollowsAUsersUntilTheViewCanShowIt() throws Exception {
+        AgentApi agent = agents.to(Samples.agent(1));
+        carryOut();
+
+        assertThat(underway.destinations()).isEqualTo(Map.of("web", "n2"));
+        assertThat(underway.requestPlanned(agent, "web", "n3")).isFalse();
+        assertThat(underway.requestPlanned(agent, "db", "n3")).isTrue();
+        nanos.addAndGet(MovesUnderway.REMEMBERED.toNanos() + 1);
+        assertThat(underway.requestPlanned(agent, "web", "n1")).isTrue();
+
+        assertThat(agents.asked).containsExactly("move web to n2", "move db to n3", "move web to n1");
+    }
+
+    @Test
+    void aUsersMoveWaitsForAPlannedOneThatIsBeingSent() throws Exception {
+        AgentApi agent = agents.to(Samples.agent(1));
+        FutureTask<Boolean> ofUser = new FutureTask<>(() -> {
+            underway.requestForUser(agent, "web", "n2");
+            return true;
+        });
+        AgentApi slow = (AgentApi) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {AgentApi.class}, (_, method, arguments) -> {
+                    Thread user = Thread.ofPlatform().start(ofUser);
+                    while (user.isAlive() && user.getState() != Thread.State.BLOCKED) {
+                        Thread.sleep(1);
+                    }
+                    return method.invoke(agent, arguments);
+                });
+
+        assertThat(underway.requestPlanned(slow, "web", "n3")).isTrue();
+
+        assertThat(ofUser.get()).isTrue();
+        assertThat(agents.asked).containsExactly("move web to n3", "move web to n2");
     }
 
     @Test
