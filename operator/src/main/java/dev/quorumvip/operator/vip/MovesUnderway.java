@@ -34,7 +34,8 @@ public final class MovesUnderway {
 
     /** Sends a planned move. Returns false, and sends nothing, if another move of this VIP is under way. */
     public synchronized boolean requestPlanned(AgentApi agent, String vip, String to) throws AgentCallException {
-        if (destinations().containsKey(vip)) {
+        Requested last = requests.get(vip);
+        if (last != null && !isOld(last)) {
             return false;
         }
         remember(vip, to);
@@ -44,10 +45,14 @@ public final class MovesUnderway {
 
     /** The requested node, by VIP. */
     public synchronized Map<String, String> destinations() {
-        requests.values().removeIf(requested -> nanos.getAsLong() - requested.at() > REMEMBERED.toNanos());
+        requests.values().removeIf(this::isOld);
         return requests.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().to()));
+    }
+
+    private boolean isOld(Requested requested) {
+        return nanos.getAsLong() - requested.at() > REMEMBERED.toNanos();
     }
 
     private synchronized void remember(String vip, String to) {
