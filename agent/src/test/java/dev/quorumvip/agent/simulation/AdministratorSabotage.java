@@ -8,19 +8,19 @@ import dev.quorumvip.agent.simulation.RecoveryGrants.GrantWentBackError;
 enum AdministratorSabotage {
     NONE(0, AssertionError.class),
     /** The voters shrink for every agent that stops. */
-    STOP_COUNTS_AS_DRAIN(7, NotInPlaceError.class),
+    STOP_COUNTS_AS_DRAIN(26, NotInPlaceError.class),
     /** A cluster that was wholly down binds addresses that another machine has. */
-    NO_PROBE_AFTER_RESTART(12, TwoHoldersError.class),
+    NO_PROBE_AFTER_RESTART(21, TwoHoldersError.class),
     /** A cluster counts as working whenever a majority of its voters answers. */
-    ANSWERS_COUNT_AS_QUORUM(52, NotInPlaceError.class),
+    ANSWERS_COUNT_AS_QUORUM(193, NotInPlaceError.class),
     /** The table of members does not show whether a quorum confirms it. */
-    OLD_ROLES_ARE_NOT_MARKED(2, OldFactError.class),
+    OLD_ROLES_ARE_NOT_MARKED(8, OldFactError.class),
     /** A patch is written back without a condition. */
-    PATCH_HAS_NO_CONDITION(9, LostChangeError.class),
+    PATCH_HAS_NO_CONDITION(11, LostChangeError.class),
     /** A node that rejoins discards its definitions without naming them. */
-    REJOIN_NAMES_NOTHING(64, LostChangeError.class),
+    REJOIN_NAMES_NOTHING(75, LostChangeError.class),
     /** A recovered cluster numbers its grants from 1. */
-    GRANTS_RESTART(12, GrantWentBackError.class);
+    GRANTS_RESTART(13, GrantWentBackError.class);
 
     /** A storm that finds it. {@code bin/simulate --administrator --sabotage} prints the first one. */
     final long seed;

@@ -259,6 +259,9 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     /** The work of the thread that receives datagrams. It only queues work for the loop. */
     interface Arrival extends Runnable {}
 
+    /** A turn for the timers alone. It is never queued: the stand-in reads the whole queue at each of its turns. */
+    static final Runnable NO_WORK = () -> {};
+
     void turn(Runnable work) {
         if (work instanceof Arrival) {
             work.run();
@@ -274,7 +277,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     void turnWhileWaiting(Runnable work, Duration waited) {
         if (work instanceof Arrival) {
             work.run();
-        } else {
+        } else if (!work.equals(NO_WORK)) {
             loop.deliver(work);
         }
         if (loop.waited().isEmpty()) {

@@ -382,7 +382,7 @@ final class SimulatedMachine {
         // A thread waits for a quarter of a second at a time, by the kernel's clock: if that is slow, a tenth longer.
         boolean awake = pace >= 1 || ++ticks % 4 == 0;
         if (now != null && !paused && awake) {
-            run(now, () -> {});
+            run(now, SimulatedLife.NO_WORK);
             if (life == now && !paused) {
                 now.turnConnections();
             }
