@@ -80,7 +80,7 @@
               junit.jupiter.execution.parallel.enabled=true
               junit.jupiter.execution.parallel.mode.classes.default=concurrent
               junit.jupiter.execution.parallel.config.strategy=fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism=100
+              junit.jupiter.execution.parallel.config.fixed.parallelism=200
             </configurationParameters>
           </properties>
         </configuration>

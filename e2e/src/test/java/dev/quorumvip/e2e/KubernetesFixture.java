@@ -12,6 +12,8 @@ import dev.quorumvip.e2e.kube.OperatorReplica;
 import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
+import dev.quorumvip.e2e.schedule.ClassQueue.Kind;
+import dev.quorumvip.e2e.schedule.Spares;
 import dev.quorumvip.kubetesting.KubeAssets;
 import dev.quorumvip.tls.TlsRole;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -20,8 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,10 +41,15 @@ abstract class KubernetesFixture extends ClusterFixture {
     /** Three voters and a spare. */
     private static final int MOST_NODES = 4;
 
-    private record Shared(TestNetwork network, TestApiServer kubernetes) {}
+    private record Shared(TestNetwork network, TestApiServer kubernetes) implements AutoCloseable {
+        @Override
+        public void close() throws IOException {
+            kubernetes.close();
+            network.close();
+        }
+    }
 
-    /** The end of the JVM removes the last one. */
-    private static final Queue<Shared> UNUSED = new ConcurrentLinkedQueue<>();
+    private static final Spares<Shared> UNUSED = Spares.of(Kind.KUBERNETES);
 
     TestApiServer kubernetes;
     OperatorReplica operator;
@@ -59,7 +64,7 @@ abstract class KubernetesFixture extends ClusterFixture {
 
     @Override
     final void acquire() throws Exception {
-        Shared unused = UNUSED.poll();
+        Shared unused = UNUSED.take().orElse(null);
         network = unused == null ? TestNetwork.create(MOST_NODES) : unused.network();
         cluster = newCluster();
         kubernetes = unused == null
@@ -80,8 +85,7 @@ abstract class KubernetesFixture extends ClusterFixture {
                                     node -> node.namespace().ip("-4", "address").contains("/32")));
             UNUSED.add(new Shared(network, kubernetes));
         } else {
-            kubernetes.close();
-            network.close();
+            new Shared(network, kubernetes).close();
         }
     }
 

@@ -2,21 +2,21 @@ package dev.quorumvip.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.Cluster;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import dev.quorumvip.e2e.schedule.ClassQueue.Kind;
+import dev.quorumvip.e2e.schedule.Spares;
 import org.junit.jupiter.api.Tag;
 
 /**
  * Three agents without options of their own. Forming a cluster takes longer than most tests, so these classes pass their
- * clusters on to each other, without VIPs. The end of the JVM removes the last ones.
+ * clusters on to each other, without VIPs.
  */
 @Tag("shared")
 abstract class SharedClusterFixture extends ClusterFixture {
-    private static final Queue<Cluster> UNUSED = new ConcurrentLinkedQueue<>();
+    private static final Spares<Cluster> UNUSED = Spares.of(Kind.SHARED);
 
     @Override
     final void acquire() throws Exception {
-        Cluster unused = UNUSED.poll();
+        Cluster unused = UNUSED.take().orElse(null);
         if (unused == null) {
             super.acquire();
             startAgents();

@@ -6,12 +6,13 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides which class begins next. One class for each CPU always runs. Most tests wait for timers, so more classes begin
  * while the CPUs have idle time.
  */
-final class ClassQueue {
+public final class ClassQueue {
     /** More would not fit into the tests' heap. */
     private static final int MOST = 8;
 
@@ -19,7 +20,7 @@ final class ClassQueue {
     private static final double ROOM = 0.35;
 
     /** Each but {@code OTHER} is a tag. A class with several tags is of the first kind, and earlier kinds begin first. */
-    enum Kind {
+    public enum Kind {
         /** Keeps all CPUs busy, so it runs alone, after all others. */
         SIZE(1),
         /** These share one API server. */
@@ -75,6 +76,11 @@ final class ClassQueue {
             return running.isEmpty() && waiting.stream().allMatch(each -> each.kind() == Kind.SIZE);
         }
         return running.stream().filter(each -> each.kind() == entry.kind()).count() < entry.kind().atATime;
+    }
+
+    /** Whether a class of this kind waits or runs. */
+    boolean has(Kind kind) {
+        return Stream.concat(waiting.stream(), running.stream()).anyMatch(entry -> entry.kind() == kind);
     }
 
     boolean runs(Entry entry) {

@@ -67,7 +67,10 @@ public final class ClassScheduler implements TestExecutionListener {
 
     @Override
     public synchronized void executionFinished(TestIdentifier ended, TestExecutionResult result) {
-        entry(ended).ifPresent(queue::ended);
+        entry(ended).ifPresent(entry -> {
+            queue.ended(entry);
+            Spares.closeUnless(queue::has);
+        });
     }
 
     private static Optional<Entry> entry(TestIdentifier test) {
