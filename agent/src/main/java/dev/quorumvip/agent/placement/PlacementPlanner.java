@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.placement;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.Preemption;
@@ -419,7 +420,9 @@ public final class PlacementPlanner {
             load.computeIfPresent(chosen, (node, count) -> count + 1);
             groups.assigned(vip, chosen);
             if (candidates.contains(chosen)) {
-                commands.add(new Command.Assign(vip.name(), session(chosen), reason(vip), wallMillis));
+                Optional<NodeId> passedOver = vip.target()
+                        .filter(node -> !node.equals(chosen) && state.level().covers(FeatureLevel.SIXTH));
+                commands.add(new Command.Assign(vip.name(), session(chosen), reason(vip), wallMillis, passedOver));
             }
         });
     }

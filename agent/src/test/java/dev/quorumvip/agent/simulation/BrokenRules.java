@@ -89,7 +89,7 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                                         after,
                                         new Command.ConfirmAmendment(vip, a.grant(), change.revision(), List.of()))))
                         .orElse(after);
-            case Command.Assign(String vip, var session, var reason, long at)
+            case Command.Assign(String vip, var session, var reason, long at, var passedOver)
             when sabotage == Sabotage.MOVES_FOR_EVER ->
                 after.members().keySet().stream()
                         .filter(node -> !node.equals(session.node()))

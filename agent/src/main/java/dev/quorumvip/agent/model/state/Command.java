@@ -244,8 +244,25 @@ public sealed interface Command {
      *
      * @param reason the reason, for display only
      * @param atEpochMillis the proposer's wall-clock time, for display only
+     * @param passedOver the requested node, if the proposer knew of the request and chose another node. Any other request
+     *     arrived after the choice, and remains
      */
-    record Assign(String vip, SessionId session, TransitionReason reason, long atEpochMillis) implements Command {}
+    record Assign(
+            String vip,
+            SessionId session,
+            TransitionReason reason,
+            long atEpochMillis,
+            @LeftOutWhenEmpty Optional<NodeId> passedOver)
+            implements Command {
+        public Assign(String vip, SessionId session, TransitionReason reason, long atEpochMillis) {
+            this(vip, session, reason, atEpochMillis, Optional.empty());
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return passedOver.isPresent() ? FeatureLevel.SIXTH : FeatureLevel.BASE;
+        }
+    }
 
     /** Moves a VIP to a node as soon as that can hold it. */
     record MoveVip(String vip, NodeId to) implements Command {}

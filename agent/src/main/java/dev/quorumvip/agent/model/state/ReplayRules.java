@@ -27,6 +27,11 @@ final class ReplayRules {
         return level.value() >= 3;
     }
 
+    /** Otherwise {@code assign} ends every move request, also one that its proposer did not know. */
+    static boolean keepsLateMoves(FeatureLevel level) {
+        return level.value() >= 6;
+    }
+
     /** Whether {@code record-timing} also has the effect of {@code record-claim}. */
     static boolean timingClaims(FeatureLevel level) {
         return level.value() < 6;

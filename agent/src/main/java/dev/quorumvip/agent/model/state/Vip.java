@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param number of this definition of it
  * @param deleted whether it was deleted and only waits for its holder to release it
- * @param target the node that a user has asked for, until it is assigned again
+ * @param target the node that a user has asked for, until an assignment chooses it or passes it over
  * @param lastHolder the node to which it was last assigned
  * @param unassignedBecause why the last assignment ended, while there is none
  * @param transitions the number of its assignments so far
@@ -210,7 +210,6 @@ public record Vip(
             copy.claimants = asClaimants(Stream.concat(
                     claimantList().stream(), Stream.concat(lastHolder.stream(), Stream.of(transition.to()))));
             copy.assignment = Optional.of(next);
-            copy.target = Optional.empty();
             copy.lastHolder = Optional.of(next.session().node());
             copy.unassignedBecause = Optional.empty();
             copy.transitions = transitions + 1;

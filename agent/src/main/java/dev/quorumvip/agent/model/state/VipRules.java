@@ -158,7 +158,11 @@ final class VipRules {
                 Optional.empty());
         Transition transition =
                 new Transition(vip.lastHolder(), c.session().node(), c.reason(), c.atEpochMillis(), Optional.empty());
-        return ClusterState.accept(state.withAssigned(vip.withAssignment(assignment, transition), grant));
+        Vip assigned = vip.withAssignment(assignment, transition);
+        boolean stillRequested = ReplayRules.keepsLateMoves(state.level())
+                && !vip.target().equals(assigned.holder())
+                && !vip.target().equals(c.passedOver());
+        return ClusterState.accept(state.withAssigned(stillRequested ? assigned : assigned.withoutTarget(), grant));
     }
 
     static Applied move(ClusterState state, Command.MoveVip c) {

@@ -303,6 +303,13 @@ class LogCodecTest {
     }
 
     @Test
+    void anAssignmentThatPassesANodeOverNeedsLevelSix() throws Exception {
+        Command assign = new Command.Assign("web", new SessionId(ONE, 2), TransitionReason.MOVED, 7, Optional.of(TWO));
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(assign)))).containsExactly(assign);
+        assertThat(assign.neededLevel()).isEqualTo(FeatureLevel.SIXTH);
+    }
+
+    @Test
     void everyCommandIsInTheseTests() {
         List<Class<?>> tested = Stream.of(
                         commands(),

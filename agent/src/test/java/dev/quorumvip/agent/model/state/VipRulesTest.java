@@ -327,6 +327,26 @@ class VipRulesTest {
     }
 
     @Test
+    void anAssignmentEndsARequestThatItFollowsOrPassesOver() {
+        Command move = new Command.MoveVip("a", node(2));
+        assertThat(script().accepts(move, assign("a", 2, 1)).vip("a").target()).isEmpty();
+        assertThat(script().accepts(move, passingOver(2)).vip("a").target()).isEmpty();
+        assertThat(script().accepts(move, passingOver(3)).vip("a").target()).contains(node(2));
+    }
+
+    @Test
+    void belowLevelSixAnAssignmentEndsEveryRequest() {
+        Script script = Script.atLevel(5)
+                .accepts(Script.add(2), open(1, 1), set("a", "192.0.2.1/24"))
+                .accepts(new Command.MoveVip("a", node(2)), assign("a", 1, 1));
+        assertThat(script.vip("a").target()).isEmpty();
+    }
+
+    private static Command passingOver(long node) {
+        return new Command.Assign("a", session(1, 1), TransitionReason.MOVED, 0, Optional.of(node(node)));
+    }
+
+    @Test
     void aVipCanBeMovedToAnAllowedNode() {
         Script script = script().refuses(new Command.MoveVip("none", node(1)), RefusalCause.UNKNOWN_VIP)
                 .refuses(new Command.MoveVip("a", node(9)), RefusalCause.UNKNOWN_MEMBER)
@@ -335,7 +355,9 @@ class VipRulesTest {
                 .accepts(new Command.DrainMember(node(2), false), new Command.MoveVip("a", node(2)));
         assertThat(script.vip("a").target()).contains(node(2));
         script.accepts(assign("a", 1, 1));
-        assertThat(script.vip("a").target()).as("it was given to somebody").isEmpty();
+        assertThat(script.vip("a").target())
+                .as("the proposer did not know the request")
+                .contains(node(2));
         script.accepts(new Command.MoveVip("a", node(2)), new Command.MoveVip("a", node(1)));
         assertThat(script.vip("a").target()).as("it is there").isEmpty();
         VipDefinition choosy = script.vip("a")
