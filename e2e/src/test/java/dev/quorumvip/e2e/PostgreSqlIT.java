@@ -84,6 +84,13 @@ class PostgreSqlIT extends ClusterFixture {
         assertThat(awaitMovedFrom(former)).isEqualTo(promoted);
         awaitRows("INSERT INTO orders SELECT generate_series(230, 1059); SELECT count(*) FROM orders", "1059");
         Instant since = Instant.now();
+        // Until it applies the failover, the third node shows a conflict with the killed agent's last report.
+        awaitTrue(
+                "the third node knows of the failover",
+                () -> vipIn(rest(node(3)).status())
+                        .at("/lastTransition/to")
+                        .asText()
+                        .equals(promoted.name()));
 
         database.start(former);
         cluster.start(former);
